@@ -14,8 +14,8 @@ static SOURCES: LazyLock<String> =
 static DASHBOARDS: LazyLock<String> =
     LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/dashboards.gz"))));
 
-/// The default rule files: the set (`essential`, `house` or `optional`), the name without its ending,
-/// and the text of each.
+/// The default rule files: the set (`essential`, `house` or `optional`), the name without its
+/// ending, and the text of each.
 pub fn rule_files() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     files(&RULES)
 }

@@ -1,4 +1,5 @@
-//! The layout of generated expressions and texts. They keep the lines and comments of their sources.
+//! The layout of generated expressions and texts. They keep the lines and comments of their
+//! sources.
 
 /// Indents all lines but the first.
 pub(crate) fn indented(text: &str, spaces: usize) -> String {

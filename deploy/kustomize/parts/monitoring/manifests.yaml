@@ -78,6 +78,7 @@ spec:
         # The series must go on in the next pod. Otherwise each restart would begin new ones.
         - {action: labeldrop, regex: container|endpoint|namespace|pod}
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -91,6 +92,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -104,6 +106,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -117,6 +120,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -130,6 +134,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -143,6 +148,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -156,6 +162,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -169,6 +176,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -182,6 +190,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -195,6 +204,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -208,6 +218,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -223,785 +234,593 @@ spec:
     -
       name: gjallarhorn-watching
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0
-          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
-      - expr: |-
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+      - expr: |
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
-      - expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless
-          on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk
-          by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or
-          on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+      - expr: |
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
         labels: {}
         record: gjallarhorn:held
-      - expr: |-
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+      - expr: |
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
-      - expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and
-          on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or
-          on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info
-          unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info
-          or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+      - expr: |
+          topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
         record: gjallarhorn:term:machines
-      - expr: label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
+      - expr: |
+          label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
         record: gjallarhorn:term:mounts
-      - expr: |-
-          host_filesystem_avail_bytes
-          or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{device=~"/dev/loop.+"}==1)
+      - expr: |
+          host_filesystem_avail_bytes or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{device=~"/dev/loop.+"}==1)
         record: gjallarhorn:term:counted
-      - expr: (gjallarhorn:term:counted and(node_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}or
-          host_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}))
+      - expr: |
+          (gjallarhorn:term:counted and(node_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}or host_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}))
         record: gjallarhorn:term:system_space
-      - expr: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes
-          or host_filesystem_size_bytes)
+      - expr: |
+          (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)
         record: gjallarhorn:term:free_part
-      - expr: |-
-          (node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free)
-          /(node_filesystem_files or host_filesystem_files)>=0
+      - expr: |
+          (node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free)/(node_filesystem_files or host_filesystem_files)>=0
         record: gjallarhorn:term:inodes
-      - expr: label_replace(host_filesystem_mounted==0 or host_filesystem_broken,"alert_subject","$1","mountpoint","(.*)")
+      - expr: |
+          label_replace(host_filesystem_mounted==0 or host_filesystem_broken,"alert_subject","$1","mountpoint","(.*)")
         record: gjallarhorn:term:lost
       - expr: label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")
         record: gjallarhorn:term:serials
-      - expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+      - expr: |
+          (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
         record: gjallarhorn:term:assessed
-      - expr: |-
-          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2
-          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+      - expr: |
+          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2 or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFull
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100)<20
-          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+      - expr: |
+          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100)<20 or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFilling
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk
-          by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}or
-          label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or
-          gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
-          or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or
-          gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and
-          on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or
-          gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and
-          on(job,instance,device,alert_subject)gjallarhorn:term:inodes
+      - expr: |
+          label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostInodesLow
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,mountpoint)(gjallarhorn:term:lost),"alert_id","/","job","instance","mountpoint")
-          or gjallarhorn:current{alertname="HostDiskMissing"}and on(job,instance,mountpoint)(host_filesystem_mounted or host_filesystem_size_bytes)
+      - expr: |
+          label_join(max by(job,instance,mountpoint)(gjallarhorn:term:lost),"alert_id","/","job","instance","mountpoint")or gjallarhorn:current{alertname="HostDiskMissing"}and on(job,instance,mountpoint)(host_filesystem_mounted or host_filesystem_size_bytes)
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskMissing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,mountpoint)(host_filesystem_became_readonly)==1,"alert_id","/","job","instance","mountpoint")
-          or gjallarhorn:current{alertname="HostDiskReadOnly"}and on(job,instance,mountpoint)(host_filesystem_became_readonly)
+      - expr: |
+          label_join(max by(job,instance,mountpoint)(host_filesystem_became_readonly)==1,"alert_id","/","job","instance","mountpoint")or gjallarhorn:current{alertname="HostDiskReadOnly"}and on(job,instance,mountpoint)(host_filesystem_became_readonly)
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskReadOnly
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join((group by(job,instance,device)(smartctl_device_smart_status==0
-          or floor(smartctl_device_critical_warning/4) % 4>0 or smartctl_device_available_spare<smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk
-          by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and
-          on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk
-          by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")or
-          gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials
-          and on(job,instance,device)gjallarhorn:term:assessed)or gjallarhorn:current{alertname="DiskFailing"}and
-          on(job,instance,device,alert_subject)gjallarhorn:term:assessed
+      - expr: |
+          label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4)% 4>0 or smartctl_device_available_spare<smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
         labels:
           alert_group: gjallarhorn-hosts
           alertname: DiskFailing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"HostDiskFull|HostDiskFilling|HostInodesLow"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(instance,alert_subject)gjallarhorn:term:lost
-          or gjallarhorn:current{alertname=~"HostDiskMissing|HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
+      - expr: |
+          gjallarhorn:current{alertname=~"HostDiskFull|HostDiskFilling|HostInodesLow"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(instance,alert_subject)gjallarhorn:term:lost or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)or gjallarhorn:current{alertname=~"HostDiskMissing"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)and on(job,instance)host_filesystem_mounted or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
         labels:
           alert_group: gjallarhorn-hosts
           alert_state: removed
         record: gjallarhorn:check
-      - expr: max by(target)(house_probe_success{layer="web"}or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
+      - expr: |
+          max by(target)(house_probe_success{layer="web"}or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
         record: gjallarhorn:term:websites
-      - expr: max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))/86400-time()/86400
+      - expr: |
+          max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))/86400-time()/86400
         record: gjallarhorn:term:certificate_days
-      - expr: label_join((time()-house_filesystem_last_error_timestamp_seconds<86400)*on(job,instance,device)group_left(alert_subject)topk
-          by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or
-          0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")or
-          gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and
-          on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))or
-          gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds
-          or house_filesystem_errors==0)
+      - expr: |
+          label_join((time()-house_filesystem_last_error_timestamp_seconds<86400)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
         labels:
           alert_group: gjallarhorn-house
           alertname: DiskErrors
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(house_ecc_reported==0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="EccNotReported"}and on(job,instance)(house_ecc_reported)
+      - expr: |
+          label_join(house_ecc_reported==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="EccNotReported"}and on(job,instance)(house_ecc_reported)
         labels:
           alert_group: gjallarhorn-house
           alertname: EccNotReported
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or
-          nut_ups_status{status="OB"})==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")or
-          gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status
-          or nut_ups_status)
+      - expr: |
+          label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")or gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: MainsLost
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or
-          nut_ups_status{status="LB"})==1 and max by(ups)(house_ups_status{status="OB"}or
-          network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1,"alert_id","/","ups")or
-          gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)(house_ups_status or
-          network_ups_tools_ups_status or nut_ups_status)
+      - expr: |
+          label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 and max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: UpsBatteryLow
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(ups)(house_ups_status{status="RB"}or network_ups_tools_ups_status{flag="RB"}or nut_ups_status{status="RB"})==1,"alert_id","/","ups")
-          or gjallarhorn:current{alertname="UpsBatteryOld"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+      - expr: |
+          label_join(max by(ups)(house_ups_status{status="RB"}or network_ups_tools_ups_status{flag="RB"}or nut_ups_status{status="RB"})==1,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsBatteryOld"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: UpsBatteryOld
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(house_ups_up==0,"alert_id","/","job","instance","ups")
-          or gjallarhorn:current{alertname="UpsSilent"}and on(job,instance,ups)(house_ups_up)
+      - expr: |
+          label_join(house_ups_up==0,"alert_id","/","job","instance","ups")or gjallarhorn:current{alertname="UpsSilent"}and on(job,instance,ups)(house_ups_up)
         labels:
           alert_group: gjallarhorn-house
           alertname: UpsSilent
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
-          unless max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")or
-          gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or
-          probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or
-          probe_success{layer="internet"})==1)
+      - expr: |
+          label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 unless max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")or gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1)
         labels:
           alert_group: gjallarhorn-house
           alertname: GatewayDown
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0
-          unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
-          or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and
-          on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and
-          on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
+      - expr: |
+          label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0 unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
         labels:
           alert_group: gjallarhorn-house
           alertname: InternetDown
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0
-          and max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1
-          or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and
-          on()gjallarhorn:held{alertname="DnsDown"}>=180,"alert_id","/")or gjallarhorn:current{alertname="DnsDown"}and
-          on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
+      - expr: |
+          label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0 and max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1 or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()gjallarhorn:held{alertname="DnsDown"}>=180,"alert_id","/")or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
         labels:
           alert_group: gjallarhorn-house
           alertname: DnsDown
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or
-          probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and
-          on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or
-          gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
+      - expr: |
+          label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
         labels:
           alert_group: gjallarhorn-house
           alertname: WebsiteDown
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(gjallarhorn:term:certificate_days<7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])>0
-          and house_certificate_expiry_timestamp_seconds>time()),"alert_id","/","target")or
-          gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
+      - expr: |
+          label_join(gjallarhorn:term:certificate_days<7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])>0 and house_certificate_expiry_timestamp_seconds>time()),"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
         labels:
           alert_group: gjallarhorn-house
           alertname: WebsiteCertExpiring
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites
-          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")
+      - expr: |
+          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")
         labels:
           alert_group: gjallarhorn-house
           alert_state: removed
         record: gjallarhorn:check
-      - expr: label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
-          unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0
-          unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
-          or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and
-          on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300
-          and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or
-          on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready
-          unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      - expr: |
+          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: KubernetesDown
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0
-          or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and
-          changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and
-          on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max
-          by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and
-          on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300
-          and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or
-          on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: ApiServerDown
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0
-          or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0
-          and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless
-          on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0
-          unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max
-          by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and
-          on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or
-          gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeNotReady
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and
-          on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and
-          on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info
-          and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and
-          on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and
-          on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or
-          gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0
-          or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
+      - expr: |
+          label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: KubeNodeDrained
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      - expr: |
+          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: UpgradeUnfinished
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      - expr: |
+          label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: VersionSkewUnsupported
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1
-          unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max
-          by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info
-          and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max
-          by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and
-          on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or
-          gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1
-          unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      - expr: |
+          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeListMismatch
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      - expr: |
+          label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeRoleLabelWrong
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-          or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable unless on(node)kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable unless on(node)kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
         labels:
           alert_group: gjallarhorn-microk8s
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join(node_conformity_ok{check="swap_off"}==0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"})
+      - expr: |
+          label_join(node_conformity_ok{check="swap_off"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"})
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeSwapOn
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check)node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
+      - expr: |
+          label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check)node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeHostnameMismatch
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or
-          node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and
-          on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
+      - expr: |
+          label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeMemoryCgroupOff
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-node"}and on(job,instance)node_conformity_info
-          unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-node"}and on(job,instance)node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
         labels:
           alert_group: gjallarhorn-node
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0
-          or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"}offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
+      - expr: |
+          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0 or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"}offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiUnderVoltage
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"}offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+      - expr: |
+          label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"}offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiThrottled
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+      - expr: |
+          label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiTooHot
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance)gjallarhorn_build_info
-          unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
         labels:
           alert_group: gjallarhorn-pi
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)>0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total and on(job,instance)prometheus_tsdb_compactions_failed_total offset 15m)
+      - expr: |
+          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total and on(job,instance)prometheus_tsdb_compactions_failed_total offset 15m)
         labels:
           alert_group: gjallarhorn-prometheus
           alertname: PrometheusNotStoring
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)>0,"alert_id","/","job","instance","integration")
-          or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total and on(job,instance,integration)alertmanager_notifications_failed_total offset 8m)
+      - expr: |
+          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)>0,"alert_id","/","job","instance","integration")or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total and on(job,instance,integration)alertmanager_notifications_failed_total offset 8m)
         labels:
           alert_group: gjallarhorn-prometheus
           alertname: AlertmanagerNotSending
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alertname=~"AlertmanagerNotSending"}and on(job,instance)alertmanager_notifications_failed_total
-          unless on(job,instance,integration)alertmanager_notifications_failed_total
+      - expr: |
+          gjallarhorn:current{alertname=~"AlertmanagerNotSending"}and on(job,instance)alertmanager_notifications_failed_total unless on(job,instance,integration)alertmanager_notifications_failed_total
         labels:
           alert_group: gjallarhorn-prometheus
           alert_state: removed
         record: gjallarhorn:check
-      - expr: count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info
-          or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority
-          or quorum_certificate_info)))>1
+      - expr: |
+          count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info)))>1
         record: gjallarhorn:term:clusters
-      - expr: quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or
-          0*quorum_raft_last_index)
+      - expr: |
+          quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
         record: gjallarhorn:term:index_now
-      - expr: label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and
-          count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and
-          quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless
-          on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
+      - expr: |
+          label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
         record: gjallarhorn:term:growth_of_logs
-      - expr: label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members
-          or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count
-          by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1
-          or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members
-          or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless
-          on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or
-          gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members
-          and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
+      - expr: |
+          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: SeparateCluster
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0
-          or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+      - expr: |
+          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0 or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumLost
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")
-          or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
+      - expr: |
+          label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: EtcdAlarm
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max
-          by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600
-          and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or
-          on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
+      - expr: |
+          label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumNoTolerance
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3
-          and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2
-          or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max
-          by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless
-          on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or
-          gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters
-          and on(cluster)quorum_members)
+      - expr: |
+          label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2 or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaNotEnabled
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600
-          and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or
-          on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported
-          and on(cluster)quorum_ha)
+      - expr: |
+          label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaStatusLies
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(quorum_voters_online)
-          <on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
+      - expr: |
+          label_join(max by(cluster)(quorum_voters_online)<on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterDown
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and
-          on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max
-          by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and
-          on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or
-          gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up
-          and on(cluster,node)quorum_member_info)
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: GhostMember
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")
-          or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
+      - expr: |
+          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: CertExpiring
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now
-          unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now
-          unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024
-          unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless
-          on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
-          unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and
-          on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600
-          and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or
-          on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable
-          and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless
-          on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1
-          and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
+      - expr: |
+          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterLagging
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and
-          on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
-          and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max
-          by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0
-          and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and
-          on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0
-          unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max
-          by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and
-          on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and
-          on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60
-          and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or
-          on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs
-          unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and
-          on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
+      - expr: |
+          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: StoreFrozen
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-          or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
         labels:
           alert_group: gjallarhorn-quorum
           alert_state: removed
         record: gjallarhorn:check
-      - expr: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1
-          or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or
-          on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or
-          gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
+      - expr: |
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and
-          on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless
-          on(instance)label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")or
-          absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0
-          unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and
-          on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or
-          gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or
-          group(up{job=~".*gjallarhorn-exporter.*"}))
+      - expr: |
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")or absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0
-          or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1
-          unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and
-          on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")or
-          gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
+      - expr: |
+          label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RoleMissing
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0
-          or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and
-          on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1
-          unless sum_over_time(gjallarhorn_role_expected[30m])>sum_over_time(gjallarhorn_role_active[30m]))or
-          on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0
-          and gjallarhorn:held{alertname="RoleMissing",severity="warning"}<86400 and on(job,instance)gjallarhorn_build_info
-          unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"}>=240,"alert_id","/","job","instance","role")or
-          gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
+      - expr: |
+          label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])>sum_over_time(gjallarhorn_role_active[30m]))or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"}<86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"}>=240,"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RoleMissing
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk
-          by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")or
-          gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info
-          unless on(job,instance,nodename)host_name_info
+      - expr: |
+          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
         labels:
           alert_group: gjallarhorn-watching
           alertname: HostnameChanged
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60
-          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+      - expr: |
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60 or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60
-          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+      - expr: |
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60 or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds
-          or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0
-          unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1
-          unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1
-          and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and
-          on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")or
-          gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1
-          or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1
-          unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless
-          gjallarhorn_source_up))
+      - expr: |
+          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceStale
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_state{state="lost"})==1,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceLost"}and on(job,instance,role,source)(gjallarhorn_source_state)
+      - expr: |
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_state{state="lost"})==1,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceLost"}and on(job,instance,role,source)(gjallarhorn_source_state)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceLost
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(gjallarhorn_series_dropped>0,"alert_id","/","job","instance","role")
-          or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
+      - expr: |
+          label_join(gjallarhorn_series_dropped>0,"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SeriesLeftOut
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)>0,"alert_id","/","job","instance","rule_group")
-          or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 8m)
+      - expr: |
+          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)>0,"alert_id","/","job","instance","rule_group")or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 8m)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RulesFailing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(vector(1),"alert_id","/")
-          or gjallarhorn:current{alertname="Watchdog"}and on()(vector(1))
+      - expr: |
+          label_join(vector(1),"alert_id","/")or gjallarhorn:current{alertname="Watchdog"}and on()(vector(1))
         labels:
           alert_group: gjallarhorn-watching
           alertname: Watchdog
           severity: info
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"ExporterDown"}and on()up
-          or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
+      - expr: |
+          gjallarhorn:current{alertname=~"ExporterDown"}and on()up or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
         labels:
           alert_group: gjallarhorn-watching
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join(up{job=~".*gjallarhorn-router.*"}==0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="RouterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-router.*"})
+      - expr: |
+          label_join(up{job=~".*gjallarhorn-router.*"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-router.*"})
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDown
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(absent(up{job=~".*gjallarhorn-router.*"}),"alert_id","/")
-          or gjallarhorn:current{alertname="RouterDown",severity="warning"}and on()(up{job=~".*gjallarhorn-router.*"})
+      - expr: |
+          label_join(absent(up{job=~".*gjallarhorn-router.*"}),"alert_id","/")or gjallarhorn:current{alertname="RouterDown",severity="warning"}and on()(up{job=~".*gjallarhorn-router.*"})
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)>120,"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
+      - expr: |
+          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)>120,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterOldestUndelivered
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(min by(job,instance,target)(gjallarhorn_router_target_up)==0,"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="RouterTargetDown"}and on(job,instance,target)(gjallarhorn_router_target_up)
+      - expr: |
+          label_join(min by(job,instance,target)(gjallarhorn_router_target_up)==0,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="RouterTargetDown"}and on(job,instance,target)(gjallarhorn_router_target_up)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterTargetDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(min by(job,instance)(gjallarhorn_router_journal_up)==0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="RouterJournalDown"}and on(job,instance)(gjallarhorn_router_journal_up)
+      - expr: |
+          label_join(min by(job,instance)(gjallarhorn_router_journal_up)==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterJournalDown"}and on(job,instance)(gjallarhorn_router_journal_up)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterJournalDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total>min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-          or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])>0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
+      - expr: |
+          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total>min_over_time(gjallarhorn_router_dead_letters_total[1h]))or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])>0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDeadLetters
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and
-          on(job,instance)gjallarhorn_router_journal_up unless on(job,instance,target)gjallarhorn_router_target_up
+      - expr: |
+          gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and on(job,instance)gjallarhorn_router_journal_up unless on(job,instance,target)gjallarhorn_router_target_up
         labels:
           alert_group: gjallarhorn-router
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-          or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      - expr: |
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
-      - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
-          or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      - expr: |
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
-      - expr: |-
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
-          or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
+      - expr: |
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
-      - expr: |-
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
+      - expr: |
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
-      - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max
-          by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or
-          last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and
-          gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+      - expr: |
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
-      - expr: |-
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
+      - expr: |
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
-      - expr: |-
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
+      - expr: |
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
         labels:
           alert_group: gjallarhorn-watching
         record: gjallarhorn:alert:evaluated
-      - expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group
-          by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk
-          by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or
-          on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval
-          $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1
-          %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno
-          data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+      - expr: |
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: HostDiskFull
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{end}}
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
           description: Databases and logs cannot write to a full disk. MicroK8s stops pods
@@ -1012,10 +831,10 @@ spec:
           over: '{{stripPort $labels.instance}}: full disk alert cleared'
           runbook_url: /runbooks/HostDiskFull
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left on {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}}, programs fail when it is full. Delete files
-        expr: gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted
-          >= 300
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left on {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}}, programs fail when it is full. Delete files
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -1023,8 +842,8 @@ spec:
       - alert: HostDiskFilling
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 *
             2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes
             or host_filesystem_size_bytes) < 1 - 90 / 100
@@ -1033,14 +852,14 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
           runbook_url: /runbooks/HostDiskFilling
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than 90% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
-        expr: gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and
-          gjallarhorn:alert:lasted >= 3600
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than 90% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1048,8 +867,8 @@ spec:
       - alert: HostInodesLow
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Find folders with many small files: `sudo du -x --inodes {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+            {{range
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
           condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
           description: Nothing can create a file when the inodes are used up, although `df
             -h` still shows free space.
@@ -1057,14 +876,14 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
+            {{range
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
           runbook_url: /runbooks/HostInodesLow
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
-        expr: gjallarhorn:alert:value{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and
-          gjallarhorn:alert:lasted >= 1800
+            {{range
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
+        expr: |
+          gjallarhorn:alert:value{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""
@@ -1084,8 +903,8 @@ spec:
           runbook_url: /runbooks/HostDiskMissing
           summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} {{if $value}}gives
             I/O errors{{else}}is not mounted{{end}}. Check its disk and cable'
-        expr: gjallarhorn:alert:value{alertname="HostDiskMissing"}and gjallarhorn:alert:lasted
-          >= 120
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskMissing"}and gjallarhorn:alert:lasted>=120
         labels:
           alert_group: ""
           alert_id: ""
@@ -1105,8 +924,8 @@ spec:
           runbook_url: /runbooks/HostDiskReadOnly
           summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} has become read-only,
             nothing is saved there. Copy its data, then read dmesg'
-        expr: gjallarhorn:alert:value{alertname="HostDiskReadOnly"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskReadOnly"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -1114,8 +933,8 @@ spec:
       - alert: DiskFailing
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
+            {{range
+            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
           condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning
             > 0
           description: Disks that report this often stop within days or weeks. In a ZFS
@@ -1123,15 +942,15 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskFailing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: |-
-            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: disk {{$labels.device}}, failing disk alert cleared
+          over: '{{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
+            disk {{$labels.device}}, failing disk alert cleared'
           runbook_url: /runbooks/DiskFailing
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
-        expr: gjallarhorn:alert:value{alertname="DiskFailing"}and gjallarhorn:alert:lasted
-          >= 300
+            {{range
+            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
+        expr: |
+          gjallarhorn:alert:value{alertname="DiskFailing"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -1139,8 +958,8 @@ spec:
       - alert: DiskErrors
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Copy what you need from it ({{$labels.device}}) first. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+            {{range
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Copy what you need from it ({{$labels.device}}) first. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
           description: The file system found damaged data within the last day. Many systems
             then stop all writing, although the disk still looks writable.
@@ -1148,12 +967,12 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device)|reReplaceAll "^/$" "the system disk"}}, errors alert cleared
+            {{range
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}}, errors alert cleared
           runbook_url: /runbooks/DiskErrors
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device)|reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
+            {{range
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
         expr: gjallarhorn:alert:value{alertname="DiskErrors"}
         labels:
           alert_group: ""
@@ -1174,8 +993,8 @@ spec:
           runbook_url: /runbooks/EccNotReported
           summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory
             module, its driver is missing. Load the EDAC driver'
-        expr: gjallarhorn:alert:value{alertname="EccNotReported"}and gjallarhorn:alert:lasted
-          >= 3600
+        expr: |
+          gjallarhorn:alert:value{alertname="EccNotReported"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1193,11 +1012,10 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{or $labels.ups "UPS"}}: power cut alert cleared'
           runbook_url: /runbooks/MainsLost
-          summary: |-
-            {{or $labels.ups "UPS"}}: power cut
-            {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})/60` $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}}, running on battery{{end}}. Shut down what can wait
-        expr: gjallarhorn:alert:value{alertname="MainsLost"}and gjallarhorn:alert:lasted
-          >= 30
+          summary: '{{or $labels.ups "UPS"}}: power cut{{with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})/60`
+            $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}},
+            running on battery{{end}}. Shut down what can wait'
+        expr: gjallarhorn:alert:value{alertname="MainsLost"}and gjallarhorn:alert:lasted>=30
         labels:
           alert_group: ""
           alert_id: ""
@@ -1233,8 +1051,8 @@ spec:
           runbook_url: /runbooks/UpsBatteryOld
           summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops
             everything. Order a new one'
-        expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"}and gjallarhorn:alert:lasted
-          >= 3600
+        expr: |
+          gjallarhorn:alert:value{alertname="UpsBatteryOld"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1253,8 +1071,7 @@ spec:
           runbook_url: /runbooks/UpsSilent
           summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed.
             Check its USB cable'
-        expr: gjallarhorn:alert:value{alertname="UpsSilent"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: gjallarhorn:alert:value{alertname="UpsSilent"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -1271,8 +1088,8 @@ spec:
           over: 'home: gateway alert cleared'
           runbook_url: /runbooks/GatewayDown
           summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
-        expr: gjallarhorn:alert:value{alertname="GatewayDown"}and gjallarhorn:alert:lasted
-          >= 180
+        expr: |
+          gjallarhorn:alert:value{alertname="GatewayDown"}and gjallarhorn:alert:lasted>=180
         labels:
           alert_group: ""
           alert_id: ""
@@ -1291,8 +1108,8 @@ spec:
           runbook_url: /runbooks/InternetDown
           summary: 'home: no internet, nothing outside of the house answers. Check the modem,
             then call the provider'
-        expr: gjallarhorn:alert:value{alertname="InternetDown"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: |
+          gjallarhorn:alert:value{alertname="InternetDown"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -1311,8 +1128,7 @@ spec:
           runbook_url: /runbooks/DnsDown
           summary: 'home: names are not resolved, the internet itself works. Restart the
             DNS server (gateway, Pi-hole)'
-        expr: gjallarhorn:alert:value{alertname="DnsDown"}and gjallarhorn:alert:lasted >=
-          180
+        expr: gjallarhorn:alert:value{alertname="DnsDown"}and gjallarhorn:alert:lasted>=180
         labels:
           alert_group: ""
           alert_id: ""
@@ -1330,8 +1146,8 @@ spec:
           runbook_url: /runbooks/WebsiteDown
           summary: '{{$labels.target}}: website does not work, internet and DNS do. Check
             its pod and the ingress'
-        expr: gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted
-          >= 600
+        expr: |
+          gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1348,10 +1164,10 @@ spec:
           over: '{{$labels.target}}: certificate alert cleared'
           runbook_url: /runbooks/WebsiteCertExpiring
           summary: |-
-            {{$labels.target}}: certificate
-            {{- if le $value 0.0}} has expired, browsers refuse the website{{else if lt $value 2.0}} ends in less than 2 days, then browsers refuse it{{else}} ends in {{printf "%.0f" $value}} days, then browsers refuse it{{end}}. Renew it
-        expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"}and gjallarhorn:alert:lasted
-          >= 3600
+            {{$labels.target}}: certificate{{if
+            le $value 0.0}} has expired, browsers refuse the website{{else if lt $value 2.0}} ends in less than 2 days, then browsers refuse it{{else}} ends in {{printf "%.0f" $value}} days, then browsers refuse it{{end}}. Renew it
+        expr: |
+          gjallarhorn:alert:value{alertname="WebsiteCertExpiring"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1359,8 +1175,8 @@ spec:
       - alert: KubernetesDown
         annotations:
           action: |-
-            {{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{else -}}
-            On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not run `microk8s leave`, `remove-node` or `reset`.
+            {{if
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{else}}On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not run `microk8s leave`, `remove-node` or `reset`.
           condition: max(quorum_api_server_ready) == 0
           description: No API server is ready. Running pods keep running, but nothing can
             be started, moved or changed.
@@ -1370,10 +1186,10 @@ spec:
           over: '{{$labels.cluster}}: Kubernetes down alert cleared'
           runbook_url: /runbooks/KubernetesDown
           summary: |-
-            {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted
-          >= 300
+            {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: Kubernetes is down{{if
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -1381,8 +1197,8 @@ spec:
       - alert: ApiServerDown
         annotations:
           action: |-
-            On {{$labels.node}}: {{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}`sudo microk8s refresh-certs -e server.crt`{{else -}}
-            `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{end}}.
+            On {{$labels.node}}: {{if
+            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}`sudo microk8s refresh-certs -e server.crt`{{else}}`journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{end}}.
           condition: max by (node) (quorum_api_server_ready) == 0
           description: The API server on this node is not ready, although the host is up.
             Another node still has one.
@@ -1392,10 +1208,10 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
           runbook_url: /runbooks/ApiServerDown
           summary: |-
-            {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
-            {{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
-        expr: gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted
-          >= 300
+            {{$labels.cluster}}: Kubernetes {{if
+            query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else}}{{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -1415,8 +1231,8 @@ spec:
           runbook_url: /runbooks/NodeNotReady
           summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
             not run. Check kubelite and containerd there'
-        expr: gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted
-          >= 720
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted>=720
         labels:
           alert_group: ""
           alert_id: ""
@@ -1433,8 +1249,8 @@ spec:
           runbook_url: /runbooks/KubeNodeDrained
           summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
             Run kubectl uncordon {{$labels.instance}}'
-        expr: gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted
-          >= 720
+        expr: |
+          gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted>=720
         labels:
           alert_group: ""
           alert_id: ""
@@ -1453,10 +1269,10 @@ spec:
           over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
           runbook_url: /runbooks/UpgradeUnfinished
           summary: |-
-            {{$labels.cluster}}: upgrade is unfinished
-            {{- with query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
-        expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted
-          >= 86400
+            {{$labels.cluster}}: upgrade is unfinished{{with
+            query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
+        expr: |
+          gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted>=86400
         labels:
           alert_group: ""
           alert_id: ""
@@ -1474,10 +1290,10 @@ spec:
           over: '{{$labels.cluster}}: version skew alert cleared'
           runbook_url: /runbooks/VersionSkewUnsupported
           summary: |-
-            {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node" -}}
-            1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
-        expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted
-          >= 3600
+            {{$labels.cluster}}: Kubernetes does not support {{with
+            query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node"}}1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
+        expr: |
+          gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1485,8 +1301,8 @@ spec:
       - alert: NodeListMismatch
         annotations:
           action: |-
-            {{if query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node) -}}
-            Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{$labels.node}}`.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
+            {{if
+            query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node)}}Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{$labels.node}}`.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
           condition: quorum_kubernetes_node_mismatch == 1
           description: '`kubectl get nodes` and the members of the datastore differ, so
             the cluster has fewer nodes than one of them shows.'
@@ -1497,10 +1313,10 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
           runbook_url: /runbooks/NodeListMismatch
           summary: |-
-            {{$why:=""}}{{range query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why =.Labels.reason}}{{end -}}
-            {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted
-          >= 1800
+            {{$why:=""}}{{range
+            query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end}}{{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""
@@ -1508,8 +1324,8 @@ spec:
       - alert: NodeRoleLabelWrong
         annotations:
           action: |-
-            {{with query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label" -}}
-            Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
+            {{with
+            query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label"}}Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
           condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
           description: A label does not change what a node does. Whoever trusts it misjudges
             HA, or restarts a voter as if it were a worker.
@@ -1520,10 +1336,10 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, role label alert cleared'
           runbook_url: /runbooks/NodeRoleLabelWrong
           summary: |-
-            {{$labels.cluster}}: {{$labels.node}} {{if query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node) -}}
-            is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
-        expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted
-          >= 1800
+            {{$labels.cluster}}: {{$labels.node}} {{if
+            query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node)}}is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""
@@ -1542,10 +1358,9 @@ spec:
           over: '{{stripPort $labels.instance}}: swap alert cleared'
           runbook_url: /runbooks/NodeSwapOn
           summary: |-
-            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device" -}}
-            {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
-        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted
-          >= 60
+            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if
+            query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
+        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -1564,10 +1379,10 @@ spec:
           over: '{{stripPort $labels.instance}}: hostname alert cleared'
           runbook_url: /runbooks/NodeHostnameMismatch
           summary: |-
-            {{stripPort $labels.instance}}:{{with query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end -}}
-            {{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeHostnameMismatch"}and gjallarhorn:alert:lasted
-          >= 900
+            {{stripPort $labels.instance}}:{{with
+            query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end}}{{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeHostnameMismatch"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1586,8 +1401,8 @@ spec:
           runbook_url: /runbooks/NodeMemoryCgroupOff
           summary: '{{stripPort $labels.instance}}: memory cgroup is off, Kubernetes cannot
             limit memory. Add cgroup_enable=memory'
-        expr: gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"}and gjallarhorn:alert:lasted
-          >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1605,9 +1420,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: power supply alert cleared'
           runbook_url: /runbooks/PiUnderVoltage
-          summary: |-
-            {{stripPort $labels.instance}}: power supply too weak: {{if gt $value 0.0}}{{$value}} voltage {{if eq $value 1.0}}drop{{else}}drops{{end}} in 10 min
-            {{- else}}below 4.63 V the whole time{{end}}. Check cable and charger
+          summary: '{{stripPort $labels.instance}}: power supply too weak: {{if gt $value
+            0.0}}{{$value}} voltage {{if eq $value 1.0}}drop{{else}}drops{{end}} in 10 min{{else}}below
+            4.63 V the whole time{{end}}. Check cable and charger'
         expr: gjallarhorn:alert:value{alertname="PiUnderVoltage"}
         labels:
           alert_group: ""
@@ -1626,10 +1441,10 @@ spec:
           over: '{{stripPort $labels.instance}}: CPU throttling alert cleared'
           runbook_url: /runbooks/PiThrottled
           summary: |-
-            {{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
-            {{stripPort $labels.instance}}: CPU{{with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"}and on(job,instance)rpi_throttle_active==1)[5m:5s])or rpi_clock_measured_hertz{instance=%q,clock="arm"})/1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})/1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])==1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
-        expr: gjallarhorn:alert:value{alertname="PiThrottled"}and gjallarhorn:alert:lasted
-          >= 120
+            {{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance)}}{{stripPort $labels.instance}}: CPU{{with
+            query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"}and on(job,instance)rpi_throttle_active==1)[5m:5s])or rpi_clock_measured_hertz{instance=%q,clock="arm"})/1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})/1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])==1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="PiThrottled"}and gjallarhorn:alert:lasted>=120
         labels:
           alert_group: ""
           alert_id: ""
@@ -1648,10 +1463,9 @@ spec:
           over: '{{stripPort $labels.instance}}: CPU temperature alert cleared'
           runbook_url: /runbooks/PiTooHot
           summary: |-
-            {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning
-            {{- else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
-        expr: gjallarhorn:alert:value{alertname="PiTooHot"}and gjallarhorn:alert:lasted
-          >= 60
+            {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if
+            query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
+        expr: gjallarhorn:alert:value{alertname="PiTooHot"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -1665,9 +1479,8 @@ spec:
           runbook_url: /runbooks/PrometheusNotStoring
           summary: 'prometheus: stores no data, so no other alert can fire. {{if $labels.cause}}Its
             clock is behind its data, run timedatectl{{else}}Check whether its disk is full{{end}}'
-        expr: |-
-          label_replace(absent(up) and on () last_over_time(up[100y] offset -100y1m), "cause", "clock", "", "")
-          or on () absent(up)
+        expr: |
+          label_replace(absent(up)and on()last_over_time(up[100y]offset-100y1m),"cause","clock","","")or on()absent(up)
         for: 300s
         labels:
           severity: critical
@@ -1686,8 +1499,8 @@ spec:
           runbook_url: /runbooks/PrometheusNotStoring
           summary: '{{stripPort $labels.instance}}: Prometheus cannot compact its data,
             it stops storing next. Check its disk with df -h'
-        expr: gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}and
-          gjallarhorn:alert:lasted >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1709,8 +1522,8 @@ spec:
           runbook_url: /runbooks/AlertmanagerNotSending
           summary: '{{stripPort $labels.instance}}: Alertmanager cannot send by {{$labels.integration}},
             alerts may not reach you. Read its log'
-        expr: gjallarhorn:alert:value{alertname="AlertmanagerNotSending"}and gjallarhorn:alert:lasted
-          >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="AlertmanagerNotSending"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1718,8 +1531,8 @@ spec:
       - alert: SeparateCluster
         annotations:
           action: |-
-            {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else -}}
-            To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+            {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
           condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
             > 1
           description: Exporters report different clusters under one name. Most often a
@@ -1730,11 +1543,11 @@ spec:
           over: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}}, {{end}}separate
             cluster alert cleared'
           runbook_url: /runbooks/SeparateCluster
-          summary: |-
-            {{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster of its own. Let it join, or give its cluster another name
-            {{- else}}{{$value}} clusters have this name, one hides the faults of another. Give each its own{{end}}
-        expr: gjallarhorn:alert:value{alertname="SeparateCluster"}and gjallarhorn:alert:lasted
-          >= 900
+          summary: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster
+            of its own. Let it join, or give its cluster another name{{else}}{{$value}}
+            clusters have this name, one hides the faults of another. Give each its own{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="SeparateCluster"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1742,8 +1555,8 @@ spec:
       - alert: QuorumLost
         annotations:
           action: |-
-            {{with query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
-            A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
+            {{with
+            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
           condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
           description: Too few voters agree, or none of them is leader. Running pods keep
             running, but nothing can be started, moved or changed.
@@ -1753,19 +1566,18 @@ spec:
           over: '{{$labels.cluster}}: lost quorum alert cleared'
           runbook_url: /runbooks/QuorumLost
           summary: |-
-            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
-            {{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumLost"}and gjallarhorn:alert:lasted
-          >= 300
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
+            lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
+        expr: gjallarhorn:alert:value{alertname="QuorumLost"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
           severity: critical
       - alert: EtcdAlarm
         annotations:
-          action: |-
-            {{if eq $labels.alarm "NOSPACE"}}Run `etcdctl compact` and `etcdctl defrag` as the runbook says
-            {{- else}}Stop and replace the member as the runbook says{{end}}, then `etcdctl alarm disarm`.
+          action: '{{if eq $labels.alarm "NOSPACE"}}Run `etcdctl compact` and `etcdctl defrag`
+            as the runbook says{{else}}Stop and replace the member as the runbook says{{end}},
+            then `etcdctl alarm disarm`.'
           condition: max by (cluster, alarm) (quorum_alarm) == 1
           description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running,
             but nothing can be started, moved or changed.
@@ -1775,10 +1587,9 @@ spec:
           over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
           runbook_url: /runbooks/EtcdAlarm
           summary: |-
-            {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}: etcd accepts no writes, {{if eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
-        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"}and gjallarhorn:alert:lasted
-          >= 60
+            {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: etcd accepts no writes, {{if
+            eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
+        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -1786,8 +1597,8 @@ spec:
       - alert: QuorumNoTolerance
         annotations:
           action: |-
-            {{with query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
-            A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
+            {{with
+            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
           condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
             max by (cluster) (quorum_voters) >= 3
           description: 'Just enough voters are left for a quorum.{{if not (query (printf
@@ -1796,27 +1607,25 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0
-            and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1`
-            $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}}
-            {{end}}{{$voter.Labels.node}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
           over: '{{$labels.cluster}}: lost HA alert cleared'
           runbook_url: /runbooks/QuorumNoTolerance
           summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-            {{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"}and gjallarhorn:alert:lasted
-          >= 600
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if
+            $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="QuorumNoTolerance"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
           severity: critical
       - alert: HaNotEnabled
         annotations:
-          action: 'Find the reason: `curl localhost:19137/explain/quorum`. {{if query (printf
-            `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs
-            three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on
-            by itself.{{end}}'
+          action: |-
+            Find the reason: `curl localhost:19137/explain/quorum`. {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{end}}
           condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
           description: The cluster's datastore has fewer than three voters, so the cluster
             stops when one of them fails.
@@ -1826,10 +1635,10 @@ spec:
           over: '{{$labels.cluster}}: HA off alert cleared'
           runbook_url: /runbooks/HaNotEnabled
           summary: |-
-            {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason" -}}
-            {{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="HaNotEnabled"}and gjallarhorn:alert:lasted
-          >= 900
+            {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason"}}{{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if
+            and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="HaNotEnabled"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1845,17 +1654,16 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0
-            and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1`
-            $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}}
-            {{end}}{{$voter.Labels.node}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
           over: '{{$labels.cluster}}: wrong HA status alert cleared'
           runbook_url: /runbooks/HaStatusLies
           summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
-        expr: gjallarhorn:alert:value{alertname="HaStatusLies"}and gjallarhorn:alert:lasted
-          >= 600
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: status says HA, but{{with
+            $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{humanizeTimestamp .Value | reReplaceAll `^.* (\d+:\d+):.*` "$1"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="HaStatusLies"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1867,35 +1675,30 @@ spec:
             Do not restart any other node until it is back.'
           condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster)
             (quorum_voters)
-          description: |-
-            A voter of the cluster's datastore is not responding.
-            {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} If there is a standby, it takes over within half a minute.{{end}}
+          description: A voter of the cluster's datastore is not responding.{{if not (query
+            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}
+            If there is a standby, it takes over within half a minute.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0
-            and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1`
-            $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}}
-            {{end}}{{$voter.Labels.node}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
           over: '{{$labels.cluster}}: voter down alert cleared'
           runbook_url: /runbooks/VoterDown
           summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
-        expr: gjallarhorn:alert:value{alertname="VoterDown"}and gjallarhorn:alert:lasted
-          >= 600
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: voter{{with
+            $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
+        expr: gjallarhorn:alert:value{alertname="VoterDown"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
           severity: warning
       - alert: GhostMember
         annotations:
-          action: 'On {{$labels.node}}: `curl localhost:19137/explain/quorum`. If the node
-            is gone for good, run on another one: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}`etcdctl member remove ID`{{else}}`microk8s remove-node {{with
-            query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster
-            $labels.node)}}{{stripPort (first .).Labels.address}}{{else}}{{$labels.node}}{{end}}
-            --force`{{end}}.'
+          action: |-
+            On {{$labels.node}}: `curl localhost:19137/explain/quorum`. If the node is gone for good, run on another one: {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}`etcdctl member remove ID`{{else}}`microk8s remove-node {{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{else}}{{$labels.node}}{{end}} --force`{{end}}.
           condition: max by (node) (quorum_peer_up) == 0
           description: A member without a vote is not responding. It cannot take the place
             of a voter that fails.
@@ -1905,10 +1708,10 @@ spec:
           over: '{{$labels.cluster}}: member {{$labels.node}}, not responding alert cleared'
           runbook_url: /runbooks/GhostMember
           summary: |-
-            {{$labels.cluster}}: member {{$labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
-            is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
-        expr: gjallarhorn:alert:value{alertname="GhostMember"}and gjallarhorn:alert:lasted
-          >= 720
+            {{$labels.cluster}}: member {{$labels.node}} {{with
+            query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node)}}is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="GhostMember"}and gjallarhorn:alert:lasted>=720
         labels:
           alert_group: ""
           alert_id: ""
@@ -1916,23 +1719,23 @@ spec:
       - alert: CertExpiring
         annotations:
           action: |-
-            {{with query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance" -}}
-            On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
+            {{with
+            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
           condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
             - time()) / 86400) < 30
           description: |-
-            {{if eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.
-            {{- else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
+            {{if
+            eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.{{else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
           runbook_url: /runbooks/CertExpiring
           summary: |-
-            {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file) -}}
-            {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
-        expr: gjallarhorn:alert:value{alertname="CertExpiring"}and gjallarhorn:alert:lasted
-          >= 3600
+            {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)}}{{$labels.cluster}}: {{$labels.file}}{{with
+            $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
+        expr: |
+          gjallarhorn:alert:value{alertname="CertExpiring"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1940,8 +1743,8 @@ spec:
       - alert: VoterLagging
         annotations:
           action: |-
-            On {{stripPort $labels.instance}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else -}}
-            `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
+            On {{stripPort $labels.instance}}: {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else}}`df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
           condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) -
             quorum_raft_last_index > 1024
           description: This voter answers on the network but does not store anything. It
@@ -1952,10 +1755,10 @@ spec:
           over: '{{$labels.cluster}}: voter {{stripPort $labels.instance}}, disk alert cleared'
           runbook_url: /runbooks/VoterLagging
           summary: |-
-            {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end -}}
-            , it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
-        expr: gjallarhorn:alert:value{alertname="VoterLagging"}and gjallarhorn:alert:lasted
-          >= 600
+            {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if
+            lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end}}, it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="VoterLagging"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1963,35 +1766,30 @@ spec:
       - alert: StoreFrozen
         annotations:
           action: |-
-            {{with query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
-            On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+            {{with
+            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
           condition: max(delta(quorum_raft_last_index[1m])) == 0
-          description: 'The cluster has a leader, but nothing has been stored for two minutes:
-            too many voters cannot write{{if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1
-            and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})`
-            $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1
-            or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}`
-            $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.'
+          description: |-
+            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
+            and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: frozen datastore alert cleared'
           runbook_url: /runbooks/StoreFrozen
           summary: |-
-            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="StoreFrozen"}and gjallarhorn:alert:lasted
-          >= 60
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
+        expr: gjallarhorn:alert:value{alertname="StoreFrozen"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
           severity: critical
       - alert: ExporterDown
         annotations:
-          action: '{{if $labels.instance}}Check whether the host is up: `ping {{stripPort
-            $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open
-            the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}'
+          action: |-
+            {{if
+            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
           condition: up{job=~".*gjallarhorn-exporter.*"} == 0
           description: '{{if $labels.instance}}Prometheus has had no answer for 10 min.
             The host is down or cut off, or its exporter has stopped.{{else}}No alert about
@@ -1999,24 +1797,23 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: |-
-            {{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert cleared{{else -}}
-            prometheus: missing exporter job alert cleared{{end}}
+          over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
+            cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
           runbook_url: /runbooks/ExporterDown
-          summary: |-
-            {{if $labels.instance -}}
-            {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
-        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted
-          >= 600
+          summary: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter is not
+            responding, this host is not monitored. Check power and network{{else}}prometheus:
+            no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
           severity: critical
       - alert: ExporterDown
         annotations:
-          action: '{{if $labels.instance}}Check whether the host is up: `ping {{stripPort
-            $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open
-            the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}'
+          action: |-
+            {{if
+            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
           condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
           description: '{{if $labels.instance}}Prometheus has had no answer for 10 min.
             The host is down or cut off, or its exporter has stopped.{{else}}No alert about
@@ -2024,15 +1821,14 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: |-
-            {{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert cleared{{else -}}
-            prometheus: missing exporter job alert cleared{{end}}
+          over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
+            cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
           runbook_url: /runbooks/ExporterDown
-          summary: |-
-            {{if $labels.instance -}}
-            {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
-        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted
-          >= 600
+          summary: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter is not
+            responding, this host is not monitored. Check power and network{{else}}prometheus:
+            no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -2040,8 +1836,8 @@ spec:
       - alert: RoleMissing
         annotations:
           action: |-
-            {{if $value}}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
-            {{- else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `modprobe zfs` there.{{end}}
+            {{if
+            $value}}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `modprobe zfs` there.{{end}}
           condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
             gjallarhorn_role_active == 0
           description: This host had ZFS before, and now its kernel module is not loaded.
@@ -2051,11 +1847,11 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
           runbook_url: /runbooks/RoleMissing
-          summary: |-
-            {{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
-            {{- else}}answers without ZFS, its pools are not monitored. Is another machine at its address?{{end}}
-        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}and gjallarhorn:alert:lasted
-          >= 240
+          summary: '{{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more,
+            all its pools are unavailable. Run modprobe zfs{{else}}answers without ZFS,
+            its pools are not monitored. Is another machine at its address?{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}and gjallarhorn:alert:lasted>=240
         labels:
           alert_group: ""
           alert_id: ""
@@ -2077,8 +1873,8 @@ spec:
           runbook_url: /runbooks/RoleMissing
           summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}}
             role any more. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}and gjallarhorn:alert:lasted
-          >= 240
+        expr: |
+          gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}and gjallarhorn:alert:lasted>=240
         labels:
           alert_group: ""
           alert_id: ""
@@ -2096,8 +1892,8 @@ spec:
           runbook_url: /runbooks/HostnameChanged
           summary: '{{stripPort $labels.instance}}: a machine called {{$labels.nodename}}
             answers at its address now. Check that address'
-        expr: gjallarhorn:alert:value{alertname="HostnameChanged"}and gjallarhorn:alert:lasted
-          >= 1200
+        expr: |
+          gjallarhorn:alert:value{alertname="HostnameChanged"}and gjallarhorn:alert:lasted>=1200
         labels:
           alert_group: ""
           alert_id: ""
@@ -2117,8 +1913,8 @@ spec:
           runbook_url: /runbooks/SourceBlocked
           summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration
             $value}}, a disk may be dead. Check dmesg -T'
-        expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"}and
-          gjallarhorn:alert:lasted >= 60
+        expr: |
+          gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -2139,8 +1935,8 @@ spec:
           summary: '{{stripPort $labels.instance}}: reading {{$labels.role}} {{$labels.source}}
             has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg
             -T'
-        expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"}and gjallarhorn:alert:lasted
-          >= 60
+        expr: |
+          gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -2160,10 +1956,10 @@ spec:
             data alert cleared'
           runbook_url: /runbooks/SourceStale
           summary: |-
-            {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
-            . Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}
-        expr: gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted
-          >= 300
+            {{stripPort $labels.instance}}: no {{if
+            ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end}}. Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}
+        expr: |
+          gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -2185,8 +1981,7 @@ spec:
           runbook_url: /runbooks/SourceLost
           summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}}
             {{$labels.source}} died. Check dmesg -T, then restart the exporter'
-        expr: gjallarhorn:alert:value{alertname="SourceLost"}and gjallarhorn:alert:lasted
-          >= 60
+        expr: gjallarhorn:alert:value{alertname="SourceLost"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -2197,8 +1992,8 @@ spec:
             the role watch less, or report it as a bug if that finds nothing.'
           condition: gjallarhorn_series_dropped > 0
           description: |-
-            {{range query (printf `topk(1,gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end -}}
-            Alerts and dashboards cannot show what is not on the exporter's page.
+            {{range
+            query (printf `topk(1,gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end}}Alerts and dashboards cannot show what is not on the exporter's page.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -2209,8 +2004,8 @@ spec:
             series left out, alerts may be missing. Run {{ if eq $labels.role "quorum" }}curl
             localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{
             end }}'
-        expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted
-          >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -2231,8 +2026,8 @@ spec:
           runbook_url: /runbooks/RulesFailing
           summary: '{{stripPort $labels.instance}}: rules in {{reReplaceAll "^.*;" "" $labels.rule_group}}
             fail, alerts may be missing. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RulesFailing"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: |
+          gjallarhorn:alert:value{alertname="RulesFailing"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -2243,22 +2038,16 @@ spec:
           description: A test alert that always fires. If it no longer arrives, real alerts
             do not arrive either.
           evidence: |-
-            {{$now:=query "floor(vector(time()))"|first|value | printf "%.0f" -}}
-            running {{$now}} {{query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))`|first|value | printf "%.0f"}} Watchdog
-            {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)`}}
-            no_data {{$now}} {{printf "%.0f" .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}
-            {{- end}}
-            {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)`}}
-            {{.Labels.alert_state}} {{printf "%.0f %.0f" .Value .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}
-            {{- end}}
+            {{$now:=query "floor(vector(time()))"|first|value | printf "%.0f"}}running {{$now}} {{query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))`|first|value | printf "%.0f"}} Watchdog{{range
+            query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)`}}
+            no_data {{$now}} {{printf "%.0f" .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}{{end}}{{range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)`}}
+            {{.Labels.alert_state}} {{printf "%.0f %.0f" .Value .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}{{end}}
           over: 'prometheus: heartbeat lost, always-on alert cleared'
           runbook_url: /runbooks/Watchdog
           summary: 'prometheus: alerts get from the rules to the router (heartbeat, always
             on)'
-        expr: group(last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])
-          unless on () (gjallarhorn:alert:state{alertname="Watchdog"} offset 2m unless on
-          () gjallarhorn:current{alertname="Watchdog"}) or last_over_time(gjallarhorn:alert:value{alertname="Watchdog"}[1d])
-          and on () absent(up))
+        expr: |
+          group(last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])unless on()(gjallarhorn:alert:state{alertname="Watchdog"}offset 2m unless on()gjallarhorn:current{alertname="Watchdog"})or last_over_time(gjallarhorn:alert:value{alertname="Watchdog"}[1d])and on()absent(up))
         labels:
           severity: info
       - alert: RouterDown
@@ -2275,8 +2064,8 @@ spec:
           runbook_url: /runbooks/RouterDown
           summary: '{{stripPort $labels.instance}}: alert router is not responding, no alert
             is delivered. Start gjallarhorn-router'
-        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -2295,8 +2084,8 @@ spec:
           runbook_url: /runbooks/RouterDown
           summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
             the PodMonitor'
-        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -2318,8 +2107,8 @@ spec:
           runbook_url: /runbooks/RouterOldestUndelivered
           summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has
             been waiting for {{humanizeDuration $value}}. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"}and gjallarhorn:alert:lasted
-          >= 60
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterOldestUndelivered"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -2341,8 +2130,8 @@ spec:
           runbook_url: /runbooks/RouterTargetDown
           summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages.
             Check its webhook address or password'
-        expr: gjallarhorn:alert:value{alertname="RouterTargetDown"}and gjallarhorn:alert:lasted
-          >= 60
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterTargetDown"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -2361,8 +2150,8 @@ spec:
           runbook_url: /runbooks/RouterJournalDown
           summary: '{{stripPort $labels.instance}}: alert router cannot write to disk, a
             restart would lose alerts. Check df -h and dmesg'
-        expr: gjallarhorn:alert:value{alertname="RouterJournalDown"}and gjallarhorn:alert:lasted
-          >= 60
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterJournalDown"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -2387,6 +2176,7 @@ spec:
           alert_id: ""
           severity: warning
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -2400,6 +2190,7 @@ metadata:
 spec:
   groups: []
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -2415,687 +2206,520 @@ spec:
     -
       name: gjallarhorn-zfs
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])>=0
-          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
-      - expr: |-
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
+      - expr: |
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
-      - expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}unless
-          on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk
-          by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or
-          on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+      - expr: |
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
         labels: {}
         record: gjallarhorn:held
-      - expr: |-
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
+      - expr: |
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
-      - expr: (backup_left_out_targets>0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}>0
-          unless on(job,instance)backup_left_out_targets)
+      - expr: |
+          (backup_left_out_targets>0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}>0 unless on(job,instance)backup_left_out_targets)
         record: gjallarhorn:term:left_out
-      - expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless
-          on(job,instance)gjallarhorn:term:left_out)
+      - expr: |
+          (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance)gjallarhorn:term:left_out)
         record: gjallarhorn:term:read
-      - expr: (backup_last_success_timestamp_seconds and on(job,instance,target)gjallarhorn:term:read
-          unless on(job,instance,target,item)backup_deadline_timestamp_seconds)
+      - expr: |
+          (backup_last_success_timestamp_seconds and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_deadline_timestamp_seconds)
         record: gjallarhorn:term:unscheduled
-      - expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk
-          by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds>0,"data","/","location","item"),"data","$1","data","(?:.*,
-          copy of )?(.*?)/?")and on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
+      - expr: |
+          (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds>0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
         record: gjallarhorn:term:told_as_missing
-      - expr: label_join(time()-(backup_last_success_timestamp_seconds>0)and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless
-          on(job,instance,target,item)backup_paused==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and
-          on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and
-          on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"}>=3600,"alert_id","/","job","instance","target","item")or
-          gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0
-          and on(job,instance,target,item)backup_deadline_timestamp_seconds>=time())
+      - expr: |
+          label_join(time()-(backup_last_success_timestamp_seconds>0)and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)backup_paused==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0 and on(job,instance,target,item)backup_deadline_timestamp_seconds>=time())
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupOverdue
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0
-          and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1
-          and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless
-          on(job,instance,target,item)gjallarhorn:term:told_as_missing or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds
-          and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds
-          unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and
-          on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"}>=3600,"alert_id","/","job","instance","target","item")or
-          gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
+      - expr: |
+          label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)gjallarhorn:term:told_as_missing or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupNeverSucceeded
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and
-          on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")or
-          gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files
-          or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
+      - expr: |
+          label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupEmpty
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_last_result{result=~"partial|failed"}==1,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupIncomplete"}and on(job,instance,target,item)(backup_last_result)
+      - expr: |
+          label_join(backup_last_result{result=~"partial|failed"}==1,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupIncomplete"}and on(job,instance,target,item)(backup_last_result)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupIncomplete
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(floor(100*((backup_last_files>0)/(backup_usual_files>0)<=(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_files>0)/(backup_usual_files>0)))<50
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files>0)/(backup_usual_files>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0))
+      - expr: |
+          label_join(floor(100*((backup_last_files>0)/(backup_usual_files>0)<=(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_files>0)/(backup_usual_files>0)))<50 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files>0)/(backup_usual_files>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupShrunk
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_part_state{state=~"missing|empty"}==1,"alert_id","/","job","instance","target","item","part")
-          or gjallarhorn:current{alertname="BackupPartMissing"}and on(job,instance,target,item,part)(backup_part_state{state="present"}==1)
+      - expr: |
+          label_join(backup_part_state{state=~"missing|empty"}==1,"alert_id","/","job","instance","target","item","part")or gjallarhorn:current{alertname="BackupPartMissing"}and on(job,instance,target,item,part)(backup_part_state{state="present"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupPartMissing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
+      - expr: |
+          label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupVerifyFailed
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
+      - expr: |
+          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupDamaged
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(group by(job,instance,target)(backup_read_back_state{state=~"denied|limit|failed"}),"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="done"})
+      - expr: |
+          label_join(group by(job,instance,target)(backup_read_back_state{state=~"denied|limit|failed"}),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="done"})
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupNotReadBack
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(time()-backup_removed_timestamp_seconds<2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}or
-          on(job,instance,target,item)(time()-backup_removed_timestamp_seconds<2*86400)and
-          on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"}>=3600,"alert_id","/","job","instance","target","item")or
-          gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
+      - expr: |
+          label_join(time()-backup_removed_timestamp_seconds<2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}or on(job,instance,target,item)(time()-backup_removed_timestamp_seconds<2*86400)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupScheduleRemoved
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(time()-backup_deadline_timestamp_seconds>7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")or
-          gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused
-          and on(job,instance,target,item)backup_deadline_timestamp_seconds)
+      - expr: |
+          label_join(time()-backup_deadline_timestamp_seconds>7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item)backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupPaused
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_forgotten_timestamp_seconds{reason="old"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupForgotten"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds)
+      - expr: |
+          label_join(backup_forgotten_timestamp_seconds{reason="old"},"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupForgotten"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupForgotten
           severity: info
         record: gjallarhorn:check
-      - expr: label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total>0
-          unless on(job,instance,target,item)gjallarhorn:term:unscheduled or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0
-          unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"}>=300,"alert_id","/","job","instance","target","item")or
-          gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
+      - expr: |
+          label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total>0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)backup_last_success_timestamp_seconds>0
-          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless
-          on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and
-          on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or
-          gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total
-          and on(job,instance,target,item)backup_last_success_timestamp_seconds)
+      - expr: |
+          label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)backup_last_success_timestamp_seconds>0 or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds>0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
-          or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
+      - expr: |
+          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds>0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupUnreadable
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))>0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
+      - expr: |
+          label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupsLeftOut
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_store_available==0,"alert_id","/","job","instance","target","store")
-          or gjallarhorn:current{alertname="BackupStoreUnavailable"}and on(job,instance,target,store)(backup_store_available)
+      - expr: |
+          label_join(backup_store_available==0,"alert_id","/","job","instance","target","store")or gjallarhorn:current{alertname="BackupStoreUnavailable"}and on(job,instance,target,store)(backup_store_available)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupStoreUnavailable
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots>0)or gjallarhorn:current{alertname=~"BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="off"}or backup_target_info{method="file-time"})or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
+      - expr: |
+          gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots>0)or gjallarhorn:current{alertname=~"BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="off"}or backup_target_info{method="file-time"})or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
         labels:
           alert_group: gjallarhorn-backup
           alert_state: removed
         record: gjallarhorn:check
-      - expr: label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds<3600
-          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and
-          on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"}>=900,"alert_id","/","job","instance","type","data")or
-          gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+      - expr: |
+          label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds<3600 or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"}>=900,"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupDataDropped
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_data_state{state="none"}==1
-          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"}>=900,"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+      - expr: |
+          label_join(backup_data_state{state="none"}==1 or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"}>=900,"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupMissing
           severity: info
         record: gjallarhorn:check
-      - expr: |-
-          label_join(floor(((backup_data_expiry_timestamp_seconds>0)-time())/86400)<7,"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data)backup_data_state{state="covered"}==1)
+      - expr: |
+          label_join(floor(((backup_data_expiry_timestamp_seconds>0)-time())/86400)<7,"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data)backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupCopyExpiring
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace(backup_data_recreated_smaller==1,"part","$1","data","(.*)"),"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_recreated_smaller)
+      - expr: |
+          label_join(label_replace(backup_data_recreated_smaller==1,"part","$1","data","(.*)"),"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_recreated_smaller)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupClaimRecreated
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-          or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"}>=3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"}<600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
+      - expr: |
+          label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"}>=3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"}<600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupPoolUnknown
           severity: info
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace(max by(job,instance,source,state)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"}==1),"type","$1","source","(.*)s"),"alert_id","/","job","instance","source")
-          or gjallarhorn:current{alertname="BackupCoverageUnknown"}and on(job,instance,source)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="ok"}==1)
+      - expr: |
+          label_join(label_replace(max by(job,instance,source,state)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"}==1),"type","$1","source","(.*)s"),"alert_id","/","job","instance","source")or gjallarhorn:current{alertname="BackupCoverageUnknown"}and on(job,instance,source)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="ok"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupCoverageUnknown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}>0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds or gjallarhorn:current{alertname=~"BackupDataDropped"}and on(job,instance,type,data)backup_data_state{state="unknown",reason="part"}
+      - expr: |
+          gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0 or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}>0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds or gjallarhorn:current{alertname=~"BackupDataDropped"}and on(job,instance,type,data)backup_data_state{state="unknown",reason="part"}
         labels:
           alert_group: gjallarhorn-backup-coverage
           alert_state: removed
         record: gjallarhorn:check
-      - expr: floor(100*max by(job,instance,pool,dataset)(zfs_dataset_quota_used_ratio{dataset=~".+/.+"}or
-          zfs_dataset_quota_used_ratio{kind="refquota"}))
+      - expr: |
+          floor(100*max by(job,instance,pool,dataset)(zfs_dataset_quota_used_ratio{dataset=~".+/.+"}or zfs_dataset_quota_used_ratio{kind="refquota"}))
         record: gjallarhorn:term:percent_of_quota
       - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]))
         record: gjallarhorn:term:low_0
       - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset
           4d))
         record: gjallarhorn:term:low_4
-      - expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0+on(job,pool)group_left()max
-          by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance)up)
+      - expr: |
+          gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0+on(job,pool)group_left()max by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance)up)
         record: gjallarhorn:term:low_before
-      - expr: |-
-          label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d))-gjallarhorn:term:low_0,"day","0","","")
-          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d)),"day","1","","")
-          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d)),"day","2","","")
-          or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d)),"day","3","","")
+      - expr: |
+          label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d))-gjallarhorn:term:low_0,"day","0","","")or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d)),"day","1","","")or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d)),"day","2","","")or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d)),"day","3","","")
         record: gjallarhorn:term:growth
-      - expr: label_join((gjallarhorn:term:percent_of_quota>=90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk
-          by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or
-          zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk
-          by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))or
-          on(job,instance,pool,dataset)gjallarhorn:term:percent_of_quota>=90 or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota>=90-5)and
-          on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"}>=900,"alert_id","/","job","instance","pool","dataset")or
-          gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
+      - expr: |
+          label_join((gjallarhorn:term:percent_of_quota>=90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))or on(job,instance,pool,dataset)gjallarhorn:term:percent_of_quota>=90 or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota>=90-5)and on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"}>=900,"alert_id","/","job","instance","pool","dataset")or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsQuotaNearlyFull
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})>0
-          and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
+      - expr: |
+          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})>0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsDatasetLocked
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})>0
-          and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
+      - expr: |
+          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})>0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsDatasetUnmounted
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
+      - expr: |
+          label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolReadOnly
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)>0))<=14
-          and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)>on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4
-          and on(job,instance,pool)zfs_pool_available_bytes or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4>0))<=14+16
-          and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"}>=3600,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes
-          and on(job,instance,pool)gjallarhorn:term:low_before)
+      - expr: |
+          label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)>0))<=14 and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)>on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4 and on(job,instance,pool)zfs_pool_available_bytes or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4>0))<=14+16 and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"}>=3600,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool)gjallarhorn:term:low_before)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolFillingUp
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected
-          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"}and on(job,instance,pool)zfs_pool_datasets unless on(job,instance,pool,dataset)zfs_dataset_quota_used_ratio or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+      - expr: |
+          gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"}and on(job,instance,pool)zfs_pool_datasets unless on(job,instance,pool,dataset)zfs_dataset_quota_used_ratio or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-datasets
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))
-          or on(job,instance,serial)smart_disk_info
+      - expr: |
+          smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))or on(job,instance,serial)smart_disk_info
         record: gjallarhorn:term:placed_disks
-      - expr: |-
-          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")
-          or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
+      - expr: |
+          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
         record: gjallarhorn:term:told_by_zfs
-      - expr: label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk
-          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
-          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info
-          and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or
-          on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1
-          unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and
-          on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or
-          gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0
-          and on(job,instance,serial)smart_disk_info)
+      - expr: |
+          label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskFailing
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info
-          or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and
-          on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=120,"alert_id","/","job","instance","serial")or
-          gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
+      - expr: |
+          label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=120,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskGone
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0
-          or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk
-          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
-          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info
-          and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or
-          on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1
-          unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0
-          or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or
-          gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max
-          by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
+      - expr: |
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsGrowing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
+      - expr: |
+          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsOld
           severity: info
         record: gjallarhorn:check
-      - expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk
-          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
-          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless
-          on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or
-          on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and
-          on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or
-          gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max
-          by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
+      - expr: |
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartCableErrors
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk
-          by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or
-          gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio
-          and on(job,instance,serial)smart_disk_info)
+      - expr: |
+          label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskWorn
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55
-          and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius
-          and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk
-          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3
-          or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and
-          on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or
-          gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius
-          and on(job,instance,serial)smart_disk_info)
+      - expr: |
+          label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3 or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskHot
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and
-          on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds
-          or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds
-          or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk
-          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
-          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or
-          gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400
-          and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
+      - expr: |
+          label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartReadingOld
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_gone_timestamp_seconds
-          or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
+      - expr: |
+          gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)(smart_disks_gone==0 or count by(job,instance)(smart_disk_gone_timestamp_seconds))unless on(job,instance,serial)smart_disk_gone_timestamp_seconds or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
         labels:
           alert_group: gjallarhorn-smart
           alert_state: removed
         record: gjallarhorn:check
-      - expr: label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk
-          by(job,instance,pool,vdev)(1,zfs_disk_info)>=3 and on(pool,vdev)zfs_vdev_slowdown_ratio
-          offset 10m>=3 or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk
-          by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"}>=3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk
-          by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or
-          gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and
-          on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio<3 unless on(alert_subject)vector(1))or
-          gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk
-          by(job,instance,pool,vdev)(1,zfs_disk_info)<3
+      - expr: |
+          label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>=3 and on(pool,vdev)zfs_vdev_slowdown_ratio offset 10m>=3 or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"}>=3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio<3 unless on(alert_subject)vector(1))or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)<3
         labels:
           alert_group: gjallarhorn-zfs-io
           alertname: ZfsDiskLagging
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_disk_info unless on(job,instance,pool,vdev)zfs_disk_info unless on(alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")unless on(alert_subject)vector(1))
-          or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_disk_info unless on(job,instance,pool,vdev)zfs_disk_info unless on(alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")unless on(alert_subject)vector(1))or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs-io
           alert_state: removed
         record: gjallarhorn:check
-      - expr: floor(100*(1-zfs_pool_available_bytes/zfs_pool_usable_bytes or zfs_pool_allocated_bytes/zfs_pool_size_bytes
-          unless on(job,instance,pool)last_over_time(zfs_pool_available_bytes[1d])))
+      - expr: |
+          floor(100*(1-zfs_pool_available_bytes/zfs_pool_usable_bytes or zfs_pool_allocated_bytes/zfs_pool_size_bytes unless on(job,instance,pool)last_over_time(zfs_pool_available_bytes[1d])))
         record: gjallarhorn:term:percent_full
-      - expr: |-
-          zfs_pool_last_scrub_completed_timestamp_seconds
-          or on(job,instance,pool)
-          (zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool)zfs_pool_info)
-          or on(job,instance,pool)
-          (zfs_pool_first_seen_timestamp_seconds and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
+      - expr: |
+          zfs_pool_last_scrub_completed_timestamp_seconds or on(job,instance,pool)(zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool)zfs_pool_info)or on(job,instance,pool)(zfs_pool_first_seen_timestamp_seconds and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
         record: gjallarhorn:term:last_scrub
-      - expr: |-
-          label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+      - expr: |
+          label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolSuspended
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}offset 2m==1))
-          or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+      - expr: |
+          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}offset 2m==1))or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolUnavailable
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)>60,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
+      - expr: |
+          label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)>60,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolStalled
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(zfs_pool_imported==0,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolMissing"}and on(job,instance,pool)(zfs_pool_imported)
+      - expr: |
+          label_join(zfs_pool_imported==0,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolMissing"}and on(job,instance,pool)(zfs_pool_imported)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolMissing
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(time()-zfs_pool_removed_timestamp_seconds<3600,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolRemoved"}and on(job,instance,pool)(zfs_pool_removed_timestamp_seconds or zfs_pool_state)
+      - expr: |
+          label_join(time()-zfs_pool_removed_timestamp_seconds<3600,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolRemoved"}and on(job,instance,pool)(zfs_pool_removed_timestamp_seconds or zfs_pool_state)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolRemoved
           severity: info
         record: gjallarhorn:check
-      - expr: |-
-          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed>0)<=0
-          or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"})<=0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
+      - expr: |
+          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed>0)<=0 or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"})<=0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsRedundancyExhausted
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0
-          unless on(job,instance,pool)zfs_pool_redundancy_remaining)or(zfs_pool_state{state="degraded"}==0)+1
-          and on(job,instance,pool)zfs_pool_failed_disks or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and
-          on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"}>=15,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0
-          unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+      - expr: |
+          label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or(zfs_pool_state{state="degraded"}==0)+1 and on(job,instance,pool)zfs_pool_failed_disks or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"}>=15,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0 unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolDegraded
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(zfs_pool_data_errors>0,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
+      - expr: |
+          label_join(zfs_pool_data_errors>0,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDataErrors
           severity: critical
         record: gjallarhorn:check
-      - expr: label_join(count by(job,instance,pool)(sum by(job,instance,pool,vdev)(max
-          by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or
-          zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0
-          and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))>=3>count
-          by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group
-          by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless
-          on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless
-          on(job,instance,pool,vdev)zfs_vdev_errors_total or zfs_vdev_errors_total>0 unless
-          on(job,instance,pool,vdev)zfs_vdev_info))
+      - expr: |
+          label_join(count by(job,instance,pool)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0 and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))>=3>count by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool,vdev)zfs_vdev_errors_total or zfs_vdev_errors_total>0 unless on(job,instance,pool,vdev)zfs_vdev_info))
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsErrorsOnMostDisks
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or
-          zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk
-          by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max
-          by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))>0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}or
-          on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or
-          zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0)and
-          on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk
-          by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or
-          gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total
-          and on(job,instance,pool)zfs_vdev_info
+      - expr: |
+          label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))>0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDeviceErrors
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(zfs_disk_drops,"alert_id","/","job","instance","pool","guid")
-          or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_info
+      - expr: |
+          label_join(zfs_disk_drops>0,"alert_id","/","job","instance","pool","guid")or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_drops
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDiskDropped
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
-          -on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
+      - expr: |
+          label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))-on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDiskSlow
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)topk
-          by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk
-          by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or
-          gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state
-          and on(job,instance,pool)zfs_vdev_info
+      - expr: |
+          label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsSpareFailed
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(zfs_scan_active{function="resilver"}==1 and on(job,instance,pool)max
-          by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}or
-          zfs_scan_active{function="resilver"}==0 or changes(zfs_scan_issued_bytes{function="resilver"}[15m])>0)
+      - expr: |
+          label_join(zfs_scan_active{function="resilver"}==1 and on(job,instance,pool)max by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}or zfs_scan_active{function="resilver"}==0 or changes(zfs_scan_issued_bytes{function="resilver"}[15m])>0)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsResilverStalled
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(floor((time()-(gjallarhorn:term:last_scrub))/86400)>=35 unless
-          on(job,instance,pool)(last_over_time(zfs_scan_active{function="scrub"}[1h])==1
-          unless on(job,instance,pool)last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
+      - expr: |
+          label_join(floor((time()-(gjallarhorn:term:last_scrub))/86400)>=35 unless on(job,instance,pool)(last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool)last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsScrubOverdue
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(gjallarhorn:term:percent_full>=90
-          or on(job,instance,pool)(gjallarhorn:term:percent_full>=90-2)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolCapacity"}>=900,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
+      - expr: |
+          label_join(gjallarhorn:term:percent_full>=90 or on(job,instance,pool)(gjallarhorn:term:percent_full>=90-2)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolCapacity"}>=900,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolCapacity
           severity: warning
         record: gjallarhorn:check
-      - expr: label_join(gjallarhorn:term:percent_full>=95 and on(job,instance,pool)(zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or
-          zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h]))<=0.001*zfs_pool_size_bytes
-          or on(job,instance,pool)(gjallarhorn:term:percent_full>=95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"}>=300,"alert_id","/","job","instance","pool")or
-          gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
+      - expr: |
+          label_join(gjallarhorn:term:percent_full>=95 and on(job,instance,pool)(zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h]))<=0.001*zfs_pool_size_bytes or on(job,instance,pool)(gjallarhorn:term:percent_full>=95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"}>=300,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolFull
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1
-          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+      - expr: |
+          gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1 or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-          or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      - expr: |
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
-      - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
-          or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      - expr: |
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
-      - expr: |-
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
-          or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()-86400
+      - expr: |
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
-      - expr: |-
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
+      - expr: |
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
-      - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max
-          by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or
-          last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and
-          gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+      - expr: |
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
-      - expr: |-
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
+      - expr: |
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
-      - expr: |-
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
+      - expr: |
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
         labels:
           alert_group: gjallarhorn-zfs
         record: gjallarhorn:alert:evaluated
-      - expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group
-          by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk
-          by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or
-          on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval
-          $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1
-          %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno
-          data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+      - expr: |
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: BackupOverdue
         annotations:
           action: |-
-            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item) -}}
-            See what is known: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
+            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item)}}See what is known: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. {{if
+            $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
           condition: backup_deadline_timestamp_seconds < time()
           description: |-
-            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item) -}}
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind =.Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item)}}{{$kind:=""}}{{range
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3103,10 +2727,10 @@ spec:
             "$1…" .}}, {{end}}overdue backup alert cleared'
           runbook_url: /runbooks/BackupOverdue
           summary: |-
-            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupOverdue"}and gjallarhorn:alert:lasted
-          >= 3600
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupOverdue"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3114,8 +2738,8 @@ spec:
       - alert: BackupNeverSucceeded
         annotations:
           action: |-
-            {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-            Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
+            {{if
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
           condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds
             < time()
           description: This backup is in the exporter's configuration, and not one good
@@ -3127,10 +2751,10 @@ spec:
             "$1…" .}}, {{end}}missing backup alert cleared'
           runbook_url: /runbooks/BackupNeverSucceeded
           summary: |-
-            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}no snapshot{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"}and gjallarhorn:alert:lasted
-          >= 3600
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}no snapshot{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupNeverSucceeded"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3138,8 +2762,8 @@ spec:
       - alert: BackupEmpty
         annotations:
           action: |-
-            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
-            {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
+            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{if
+            $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
           condition: backup_last_files == 0 or backup_last_size_bytes == 0
           description: The backup tool reported success, but the newest backup has nothing
             to restore. Clean-up jobs may soon delete the last good one.
@@ -3150,8 +2774,8 @@ spec:
             "$1…" .}}, {{end}}empty backup alert cleared'
           runbook_url: /runbooks/BackupEmpty
           summary: |-
-            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
-            {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value|humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
+            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with
+            $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value|humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupEmpty"}
         labels:
           alert_group: ""
@@ -3162,8 +2786,8 @@ spec:
           action: Read the log of the backup job for the first error, and start it again.
           condition: backup_last_result{result=~"partial|failed"} == 1
           description: |-
-            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result =.Labels.result}}{{end -}}
-            {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+            {{$result:=$labels.result}}{{range
+            query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3171,20 +2795,19 @@ spec:
             "$1…" .}}, {{end}}incomplete backup alert cleared'
           runbook_url: /runbooks/BackupIncomplete
           summary: |-
-            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result =.Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupIncomplete"}and gjallarhorn:alert:lasted
-          >= 300
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupIncomplete"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
           severity: warning
       - alert: BackupShrunk
         annotations:
-          action: 'Compare sizes and files: `curl localhost:19134/explain/backup` on {{stripPort
-            $labels.instance}}. If you deleted data on purpose, {{if lt $value 1.0}}set
-            `usual-since` of the target to that day{{else}}the alert ends after four more
-            backups{{end}}.'
+          action: |-
+            Compare sizes and files: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. If you deleted data on purpose, {{if
+            lt $value 1.0}}set `usual-since` of the target to that day{{else}}the alert ends after four more backups{{end}}.
           condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes
             / backup_usual_size_bytes < 50
           description: '{{if lt $value 1.0}}Almost everything is missing in the newest backup.
@@ -3207,12 +2830,12 @@ spec:
       - alert: BackupPartMissing
         annotations:
           action: |-
-            {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}}See why it was skipped: `velero backup describe NAME --details`.
-            {{- else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
+            {{if
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}}See why it was skipped: `velero backup describe NAME --details`.{{else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
           condition: backup_part_state{state=~"missing|empty"} == 1
           description: |-
-            The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.
-            {{- if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
+            The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.{{if
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3220,8 +2843,8 @@ spec:
             missing part alert cleared'
           runbook_url: /runbooks/BackupPartMissing
           summary: |-
-            {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state =.Labels.state}}{{end -}}
-            {{$labels.target}}: part {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, it had data before
+            {{$state:=$labels.state}}{{range
+            query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end}}{{$labels.target}}: part {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, it had data before
         expr: gjallarhorn:alert:value{alertname="BackupPartMissing"}
         labels:
           alert_group: ""
@@ -3248,8 +2871,8 @@ spec:
       - alert: BackupDamaged
         annotations:
           action: |-
-            See what is damaged: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.
-            {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Claims:{{range .}} {{.Labels.part}}{{end}}{{else}} Then `restic check`.{{end}}
+            See what is damaged: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{with
+            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Claims:{{range .}} {{.Labels.part}}{{end}}{{else}} Then `restic check`.{{end}}
           condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
           description: Where some files are damaged, others may be. New backups can depend
             on them too.
@@ -3259,10 +2882,10 @@ spec:
           over: '{{$labels.target}}: damaged repository alert cleared'
           runbook_url: /runbooks/BackupDamaged
           summary: |-
-            {{$labels.target}}: {{with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part" -}}
-            backup of {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and
-          gjallarhorn:alert:lasted >= 1800
+            {{$labels.target}}: {{with
+            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}}backup of {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""
@@ -3280,8 +2903,8 @@ spec:
           runbook_url: /runbooks/BackupNotReadBack
           summary: '{{$labels.target}}: not read back for days, so damage goes unnoticed.
             Run curl localhost:19134/explain/backup'
-        expr: gjallarhorn:alert:value{alertname="BackupNotReadBack"}and gjallarhorn:alert:lasted
-          >= 259200
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupNotReadBack"}and gjallarhorn:alert:lasted>=259200
         labels:
           alert_group: ""
           alert_id: ""
@@ -3303,8 +2926,8 @@ spec:
           summary: '{{$labels.target}}: the schedule {{with $labels.item}}{{reReplaceAll
             "(.{28}).{3,}" "$1…" .}} {{end}}was removed, it makes no more backups. Was that
             you?'
-        expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"}and gjallarhorn:alert:lasted
-          >= 3600
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupScheduleRemoved"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3312,8 +2935,8 @@ spec:
       - alert: BackupPaused
         annotations:
           action: |-
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind =.Labels.kind}}{{end -}}
-            Resume it{{if eq $kind "velero"}}: `velero schedule unpause NAME`{{else if eq $kind "cronjobs"}}: set `suspend: false` in the CronJob{{end}}. If it is not needed any more, add it to `retired` of the target.
+            {{$kind:=""}}{{range
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}Resume it{{if eq $kind "velero"}}: `velero schedule unpause NAME`{{else if eq $kind "cronjobs"}}: set `suspend: false` in the CronJob{{end}}. If it is not needed any more, add it to `retired` of the target.
           condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job,
             instance, target, item) backup_paused == 1
           description: A paused schedule makes no backups and is never overdue, while its
@@ -3325,8 +2948,8 @@ spec:
             "$1…" .}}, {{end}}paused backup alert cleared'
           runbook_url: /runbooks/BackupPaused
           summary: |-
-            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
         expr: gjallarhorn:alert:value{alertname="BackupPaused"}
         labels:
           alert_group: ""
@@ -3346,8 +2969,8 @@ spec:
             "$1…" .}}, {{end}}forgotten backup alert cleared'
           runbook_url: /runbooks/BackupForgotten
           summary: |-
-            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupForgotten"}
         labels:
           alert_group: ""
@@ -3355,9 +2978,9 @@ spec:
           severity: info
       - alert: BackupLost
         annotations:
-          action: |-
-            Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
-            {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
+          action: 'Stop clean-up jobs (`prune`, `forget`), then find out who deleted them.
+            If you did it on purpose: start a new backup{{if $labels.item}}, or add it to
+            `retired` of the target{{end}}.'
           condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total >
             0
           description: Backups have disappeared. Clean-up jobs keep the newest one, so the
@@ -3370,17 +2993,17 @@ spec:
           runbook_url: /runbooks/BackupLost
           summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll
             "(.{28}).{3,}" "$1…" .}}{{end}} are GONE. Who deleted them?'
-        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupLost",severity="critical"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
           severity: critical
       - alert: BackupLost
         annotations:
-          action: |-
-            Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
-            {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
+          action: 'Stop clean-up jobs (`prune`, `forget`), then find out who deleted them.
+            If you did it on purpose: start a new backup{{if $labels.item}}, or add it to
+            `retired` of the target{{end}}.'
           condition: increase(backup_lost_total[1d]) > 0
           description: Backups have disappeared. Clean-up jobs keep the newest one, so the
             cause is a person, a faulty script or an intruder.
@@ -3391,10 +3014,10 @@ spec:
             "$1…" .}}, {{end}}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
           summary: |-
-            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"}and gjallarhorn:alert:lasted
-          >= 300
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupLost",severity="warning"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -3413,10 +3036,10 @@ spec:
           over: '{{$labels.target}}: unreadable backups alert cleared'
           runbook_url: /runbooks/BackupUnreadable
           summary: |-
-            {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state =.Labels.state}}{{end -}}
-            {{$labels.target}}: cannot see its backups ({{$state}}). Run curl localhost:19134/explain/backup on {{stripPort $labels.instance}}
-        expr: gjallarhorn:alert:value{alertname="BackupUnreadable"}and gjallarhorn:alert:lasted
-          >= 3600
+            {{$state:=$labels.state}}{{range
+            query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end}}{{$labels.target}}: cannot see its backups ({{$state}}). Run curl localhost:19134/explain/backup on {{stripPort $labels.instance}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupUnreadable"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3428,8 +3051,8 @@ spec:
           condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance,
             target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0
           description: |-
-            {{range query (printf `max(backup_left_out_targets{instance=%q})>0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1,backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
-            What is left out raises no alert if it fails.
+            {{range
+            query (printf `max(backup_left_out_targets{instance=%q})>0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1,backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end}}What is left out raises no alert if it fails.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3437,8 +3060,8 @@ spec:
           runbook_url: /runbooks/BackupsLeftOut
           summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}}
             {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run curl localhost:19134/explain/backup'
-        expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"}and gjallarhorn:alert:lasted
-          >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupsLeftOut"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3456,8 +3079,8 @@ spec:
           runbook_url: /runbooks/BackupStoreUnavailable
           summary: '{{$labels.target}}: Velero cannot use its storage {{$labels.store}},
             the next backup will fail. Is the server up?'
-        expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"}and gjallarhorn:alert:lasted
-          >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupStoreUnavailable"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3477,10 +3100,10 @@ spec:
             "$1…$2" $labels.data}}, backup alert cleared'
           runbook_url: /runbooks/BackupDataDropped
           summary: |-
-            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-            {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupDataDropped"}and gjallarhorn:alert:lasted
-          >= 900
+            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} is no longer backed up, {{if
+            eq $labels.reason "host-path"}}Velero skips hostPath volumes{{else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupDataDropped"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3500,10 +3123,10 @@ spec:
             "$1…$2" $labels.data}}, backup alert cleared'
           runbook_url: /runbooks/BackupMissing
           summary: |-
-            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-            {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupMissing"}and gjallarhorn:alert:lasted
-          >= 900
+            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} has no backup, {{if
+            eq $labels.reason "host-path"}}Velero skips hostPath volumes{{else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupMissing"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3523,18 +3146,17 @@ spec:
           summary: '{{stripPort $labels.instance}}: last copy of {{$labels.type}} {{reReplaceAll
             "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within
             2{{else}}in {{$value}}{{end}} days. Back it up'
-        expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"}and gjallarhorn:alert:lasted
-          >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupCopyExpiring"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
           severity: warning
       - alert: BackupClaimRecreated
         annotations:
-          action: Restore it{{range query (printf `backup_data_predecessor_expiry_timestamp_seconds{instance=%q,data=%q}`
-            $labels.instance $labels.data)}} from the Backup {{.Labels.velero_backup}}{{if
-            .Value}} before {{(toTime .Value).Format "2 Jan"}}{{end}}{{end}}. If it was
-            on purpose, set `usual-since` of the target to that day.
+          action: |-
+            Restore it{{range
+            query (printf `backup_data_predecessor_expiry_timestamp_seconds{instance=%q,data=%q}` $labels.instance $labels.data)}} from the Backup {{.Labels.velero_backup}}{{if .Value}} before {{(toTime .Value).Format "2 Jan"}}{{end}}{{end}}. If it was on purpose, set `usual-since` of the target to that day.
           condition: backup_data_recreated_smaller == 1
           description: Its earlier data is lost when the older Backups expire.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupClaimRecreated",alert_id=%q})`
@@ -3564,8 +3186,8 @@ spec:
           runbook_url: /runbooks/BackupPoolUnknown
           summary: '{{$labels.target}}: its backups may be on the same disks as the data.
             Set its pool'
-        expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"}and gjallarhorn:alert:lasted
-          >= 3600
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupPoolUnknown"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3573,8 +3195,8 @@ spec:
       - alert: BackupCoverageUnknown
         annotations:
           action: |-
-            {{if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
-            Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.{{else}}See the reason: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}} To do without: `coverage: {{printf "{%s" $labels.source}}: false}` below `backup`.
+            {{if
+            and (eq $labels.source "claims") (eq $labels.state "denied")}}Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.{{else}}See the reason: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}} To do without: `coverage: {{printf "{%s" $labels.source}}: false}` below `backup`.
           condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"}
             == 1
           description: The backups are still watched, but nobody notices {{$labels.source}}
@@ -3585,11 +3207,11 @@ spec:
           over: '{{stripPort $labels.instance}}: {{$labels.source}}, unreadable list alert
             cleared'
           runbook_url: /runbooks/BackupCoverageUnknown
-          summary: |-
-            {{stripPort $labels.instance}}: cannot list {{$labels.source}} ({{$labels.state}}), so missing backups go unnoticed
-            {{- if and (eq $labels.source "claims") (eq $labels.state "denied")}}. Update its RBAC{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"}and gjallarhorn:alert:lasted
-          >= 3600
+          summary: '{{stripPort $labels.instance}}: cannot list {{$labels.source}} ({{$labels.state}}),
+            so missing backups go unnoticed{{if and (eq $labels.source "claims") (eq $labels.state
+            "denied")}}. Update its RBAC{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupCoverageUnknown"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3597,24 +3219,24 @@ spec:
       - alert: ZfsQuotaNearlyFull
         annotations:
           action: |-
-            See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if $labels.persistentvolumeclaim -}}
-            Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
+            See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if
+            $labels.persistentvolumeclaim}}Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
           condition: 100 * zfs_dataset_quota_used_ratio >= 90
           description: |-
-            When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
-            {{- range query (printf `topk(1,zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}>0 and on(instance,dataset)zfs_dataset_quota_used_ratio{kind="quota"}>=(90-5)/100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
+            When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.{{range
+            query (printf `topk(1,zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}>0 and on(instance,dataset)zfs_dataset_quota_used_ratio{kind="quota"}>=(90-5)/100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsQuotaNearlyFull",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
-            {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}, quota alert cleared
+            {{stripPort $labels.instance}}: {{if
+            $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}, quota alert cleared
           runbook_url: /runbooks/ZfsQuotaNearlyFull
           summary: |-
-            {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
-            {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}} {{if ge $value 100.0}}has used up its quota, writes fail{{else}}is at {{$value}} % of its quota{{end}}. {{if $labels.persistentvolumeclaim}}Make it larger{{else}}Free space or raise it{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"}and gjallarhorn:alert:lasted
-          >= 900
+            {{stripPort $labels.instance}}: {{if
+            $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}} {{if ge $value 100.0}}has used up its quota, writes fail{{else}}is at {{$value}} % of its quota{{end}}. {{if $labels.persistentvolumeclaim}}Make it larger{{else}}Free space or raise it{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3622,8 +3244,8 @@ spec:
       - alert: ZfsDatasetLocked
         annotations:
           action: |-
-            Load the key: `zfs load-key {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-            {{reReplaceAll "^(.* .*)$" "'$1'" (.|sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+            Load the key: `zfs load-key {{with
+            query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{reReplaceAll "^(.* .*)$" "'$1'" (.|sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"})
             > 0 and on (job, instance, pool) zfs_pool_expected
           description: Encrypted data on {{$labels.pool}} could be used before the last
@@ -3636,10 +3258,10 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsDatasetLocked
           summary: |-
-            {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
-        expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"}and gjallarhorn:alert:lasted
-          >= 900
+            {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool}}{{with
+            query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsDatasetLocked"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3659,10 +3281,10 @@ spec:
             alert cleared'
           runbook_url: /runbooks/ZfsDatasetUnmounted
           summary: |-
-            {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"}and gjallarhorn:alert:lasted
-          >= 900
+            {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool}}{{with
+            query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3683,8 +3305,8 @@ spec:
           runbook_url: /runbooks/ZfsPoolReadOnly
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is imported read-only,
             all writes and snapshots fail'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"}and gjallarhorn:alert:lasted
-          >= 900
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3695,8 +3317,8 @@ spec:
             .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, or order disks.'
           condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
           description: |-
-            {{$labels.pool}} has been growing for days, and every write fails when it is full.
-            {{- range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d]))>0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
+            {{$labels.pool}} has been growing for days, and every write fails when it is full.{{range
+            query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d]))>0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFillingUp",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3704,10 +3326,10 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolFillingUp
           summary: |-
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool) -}}
-            {{.Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}} grows most{{else}}Free space or add disks{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"}and gjallarhorn:alert:lasted
-          >= 3600
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if
+            le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool)}}{{.Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}} grows most{{else}}Free space or add disks{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3715,12 +3337,12 @@ spec:
       - alert: SmartDiskFailing
         annotations:
           action: |-
-            Check that there is a good backup of the disk ({{$labels.name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+            Check that there is a good backup of the disk ({{$labels.name}}). Then {{with
+            query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: smart_disk_failing == 1
           description: |-
-            Disks that report this often stop within days or weeks.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
-            {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its full report: `sudo smartctl -a {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
+            Disks that report this often stop within days or weeks.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its full report: `sudo smartctl -a {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3728,8 +3350,8 @@ spec:
             in pool {{.}}{{end}}, failing disk alert cleared'
           runbook_url: /runbooks/SmartDiskFailing
           summary: |-
-            {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}
-            {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
+            {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with
+            $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}{{with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
         expr: gjallarhorn:alert:value{alertname="SmartDiskFailing"}
         labels:
           alert_group: ""
@@ -3750,8 +3372,8 @@ spec:
           runbook_url: /runbooks/SmartDiskGone
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it
             may be dead. Check it, and its RAID volume'
-        expr: gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted
-          >= 120
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted>=120
         labels:
           alert_group: ""
           alert_id: ""
@@ -3759,13 +3381,13 @@ spec:
       - alert: SmartErrorsGrowing
         annotations:
           action: |-
-            Check the backup, then test the disk ({{$labels.name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+            Check the backup, then test the disk ({{$labels.name}}) overnight: `sudo smartctl -t long {{with
+            query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
             > 0
           description: |-
-            The disk cannot read some sectors, or has counted new errors within three days
-            {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+            The disk cannot read some sectors, or has counted new errors within three days{{range
+            $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3773,8 +3395,8 @@ spec:
             in pool {{.}}{{end}}, media errors alert cleared'
           runbook_url: /runbooks/SmartErrorsGrowing
           summary: |-
-            {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial -}}
-            {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
+            {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with
+            $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
         expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
         labels:
           alert_group: ""
@@ -3794,8 +3416,8 @@ spec:
           runbook_url: /runbooks/SmartErrorsOld
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it'
-        expr: gjallarhorn:alert:value{alertname="SmartErrorsOld"}and gjallarhorn:alert:lasted
-          >= 600
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartErrorsOld"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3806,8 +3428,8 @@ spec:
             or move the disk to another bay.
           condition: smart_disk_errors_new{kind="cable"} >= 2
           description: |-
-            Data was damaged between the disk and its controller. A new disk would not help.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
-            {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+            Data was damaged between the disk and its controller. A new disk would not help.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3825,12 +3447,12 @@ spec:
       - alert: SmartDiskWorn
         annotations:
           action: |-
-            Plan to replace the disk ({{$labels.name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+            Plan to replace the disk ({{$labels.name}}). Within the next weeks, {{with
+            query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: 100 * smart_disk_wear_ratio >= 90
           description: |-
-            This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
-            {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+            This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3851,8 +3473,8 @@ spec:
           condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius
             > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}
           description: |-
-            For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
-            {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+            For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3861,8 +3483,8 @@ spec:
           runbook_url: /runbooks/SmartDiskHot
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust'
-        expr: gjallarhorn:alert:value{alertname="SmartDiskHot"}and gjallarhorn:alert:lasted
-          >= 1500
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartDiskHot"}and gjallarhorn:alert:lasted>=1500
         labels:
           alert_group: ""
           alert_id: ""
@@ -3874,8 +3496,8 @@ spec:
           condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds
             > 8 * 86400
           description: |-
-            The health of this disk is unknown, and its other SMART alerts cannot fire.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
-            {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+            The health of this disk is unknown, and its other SMART alerts cannot fire.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3884,8 +3506,8 @@ spec:
           runbook_url: /runbooks/SmartReadingOld
           summary: '{{stripPort $labels.instance}}: no SMART data of disk ({{$labels.name}})
             for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run curl localhost:19134/explain/smart'
-        expr: gjallarhorn:alert:value{alertname="SmartReadingOld"}and gjallarhorn:alert:lasted
-          >= 3600
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartReadingOld"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3893,8 +3515,8 @@ spec:
       - alert: ZfsDiskLagging
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
           condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
             of its vdev. It slows down the whole pool, and may be about to fail.
@@ -3906,8 +3528,8 @@ spec:
           runbook_url: /runbooks/ZfsDiskLagging
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}}
             is {{printf "%.0f" $value}} times slower than its neighbours'
-        expr: gjallarhorn:alert:value{alertname="ZfsDiskLagging"}and gjallarhorn:alert:lasted
-          >= 3000
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsDiskLagging"}and gjallarhorn:alert:lasted>=3000
         labels:
           alert_group: ""
           alert_id: ""
@@ -3919,8 +3541,8 @@ spec:
             unsaved writes are still in memory.'
           condition: zfs_pool_state{state="suspended"} == 1
           description: |-
-            Too many disks of {{$labels.pool}} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{with query (printf `topk(12,zfs_disk_info{%s}and on(vdev)(zfs_vdev_damaged{%s}or zfs_vdev_errors_total{%s,type=~"read|write"}>0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
+            Too many disks of {{$labels.pool}} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{with
+            query (printf `topk(12,zfs_disk_info{%s}and on(vdev)(zfs_vdev_damaged{%s}or zfs_vdev_errors_total{%s,type=~"read|write"}>0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolSuspended",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3928,8 +3550,8 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolSuspended
           summary: |-
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} SUSPENDED, all writes stopped{{range query (printf `topk(1,count by(group)(label_replace( zfs_vdev_damaged{%s}==1 or on(vdev)sum by(vdev)(zfs_vdev_errors_total{%s,type=~"read|write"})>0 and on(vdev)zfs_vdev_info{%s,type=~"disk|file"},"group","$1","vdev","([^/]+)/.*")))` $p $p $p)}}, {{.Value}} {{if eq .Value 1.0}}disk{{else}}disks{{end}}{{with .Labels.group}} of {{.}}{{end}} failed{{else}}. Check disk cables and power{{end}}
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{stripPort $labels.instance}}: pool {{$labels.pool}} SUSPENDED, all writes stopped{{range
+            query (printf `topk(1,count by(group)(label_replace(zfs_vdev_damaged{%s}==1 or on(vdev)sum by(vdev)(zfs_vdev_errors_total{%s,type=~"read|write"})>0 and on(vdev)zfs_vdev_info{%s,type=~"disk|file"},"group","$1","vdev","([^/]+)/.*")))` $p $p $p)}}, {{.Value}} {{if eq .Value 1.0}}disk{{else}}disks{{end}}{{with .Labels.group}} of {{.}}{{end}} failed{{else}}. Check disk cables and power{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsPoolSuspended"}
         labels:
           alert_group: ""
@@ -3941,8 +3563,8 @@ spec:
             (cable, power), then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
           condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
           description: |-
-            {{$labels.pool}} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{with query (printf `topk(12,zfs_disk_info{%s}and on(vdev)(zfs_vdev_damaged{%s}or zfs_vdev_errors_total{%s,type=~"read|write"}>0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
+            {{$labels.pool}} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{with
+            query (printf `topk(12,zfs_disk_info{%s}and on(vdev)(zfs_vdev_damaged{%s}or zfs_vdev_errors_total{%s,type=~"read|write"}>0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolUnavailable",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3950,8 +3572,8 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolUnavailable
           summary: |-
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} cannot be opened, its data is unavailable{{range query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q}==1)` $labels.instance $labels.pool) -}}
-            . {{.Value}} {{if eq .Value 1.0}}disk is{{else}}disks are{{end}} missing{{else}}. Check cables and power{{end}}
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} cannot be opened, its data is unavailable{{range
+            query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q}==1)` $labels.instance $labels.pool)}}. {{.Value}} {{if eq .Value 1.0}}disk is{{else}}disks are{{end}} missing{{else}}. Check cables and power{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsPoolUnavailable"}
         labels:
           alert_group: ""
@@ -3972,8 +3594,8 @@ spec:
           runbook_url: /runbooks/ZfsPoolStalled
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not responding,
             write stuck for {{humanizeDuration $value}}. Check cable and controller'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"}and gjallarhorn:alert:lasted
-          >= 60
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolStalled"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
           alert_id: ""
@@ -3994,8 +3616,8 @@ spec:
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not imported,
             its data is unavailable. Run zpool import {{reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool}}'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"}and gjallarhorn:alert:lasted
-          >= 300
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolMissing"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -4023,12 +3645,12 @@ spec:
       - alert: ZfsRedundancyExhausted
         annotations:
           action: |-
-            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_vdev_redundancy_remaining <= 0
           description: |-
-            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}One vdev of {{$labels.pool}} has no redundancy left. If another of its disks fails, the whole pool is lost.{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}One vdev of {{$labels.pool}} has no redundancy left. If another of its disks fails, the whole pool is lost.{{range
+            $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4036,8 +3658,8 @@ spec:
             alert cleared'
           runbook_url: /runbooks/ZfsRedundancyExhausted
           summary: |-
-            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsRedundancyExhausted"}
         labels:
           alert_group: ""
@@ -4046,22 +3668,22 @@ spec:
       - alert: ZfsPoolDegraded
         annotations:
           action: |-
-            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_pool_state{state="degraded"} == 1
           description: |-
-            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} still serves all its data, but with fewer sound disks than it was built with.{{if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} still serves all its data, but with fewer sound disks than it was built with.{{if
+            query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, DEGRADED alert cleared'
           runbook_url: /runbooks/ZfsPoolDegraded
           summary: |-
-            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"}and gjallarhorn:alert:lasted
-          >= 15
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolDegraded"}and gjallarhorn:alert:lasted>=15
         labels:
           alert_group: ""
           alert_id: ""
@@ -4069,8 +3691,8 @@ spec:
       - alert: ZfsDataErrors
         annotations:
           action: |-
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{end}}List the files as root: `zpool status -v {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Restore each from a backup or a snapshot, then run `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{if
+            query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{end}}List the files as root: `zpool status -v {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Restore each from a backup or a snapshot, then run `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
           condition: zfs_pool_data_errors > 0
           description: ZFS found data on {{$labels.pool}} that it could not repair from
             any copy. Reading it returns an error. All other data is fine.
@@ -4114,24 +3736,24 @@ spec:
       - alert: ZfsDeviceErrors
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
           runbook_url: /runbooks/ZfsDeviceErrors
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"}and gjallarhorn:alert:lasted
-          >= 120
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsDeviceErrors"}and gjallarhorn:alert:lasted>=120
         labels:
           alert_group: ""
           alert_id: ""
@@ -4140,7 +3762,7 @@ spec:
         annotations:
           action: Look for the cause in `dmesg -T`. Then `zpool scrub {{reReplaceAll "^(.*
             .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk yourself.
-          condition: zfs_disk_drops
+          condition: zfs_disk_drops > 0
           description: A bad cable, weak power or a dying disk will drop it again.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskDropped",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -4150,8 +3772,8 @@ spec:
           runbook_url: /runbooks/ZfsDiskDropped
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}}
             was gone for a moment. Check its cable'
-        expr: gjallarhorn:alert:value{alertname="ZfsDiskDropped"}and gjallarhorn:alert:lasted
-          >= 120
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsDiskDropped"}and gjallarhorn:alert:lasted>=120
         labels:
           alert_group: ""
           alert_id: ""
@@ -4159,24 +3781,24 @@ spec:
       - alert: ZfsDiskSlow
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
           runbook_url: /runbooks/ZfsDiskSlow
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
-        expr: gjallarhorn:alert:value{alertname="ZfsDiskSlow"}and gjallarhorn:alert:lasted
-          >= 120
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsDiskSlow"}and gjallarhorn:alert:lasted>=120
         labels:
           alert_group: ""
           alert_id: ""
@@ -4184,24 +3806,24 @@ spec:
       - alert: ZfsSpareFailed
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
           runbook_url: /runbooks/ZfsSpareFailed
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
-        expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"}and gjallarhorn:alert:lasted
-          >= 300
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsSpareFailed"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -4221,8 +3843,8 @@ spec:
           runbook_url: /runbooks/ZfsResilverStalled
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered
             anything for 3 hours. Check dmesg -T'
-        expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"}and gjallarhorn:alert:lasted
-          >= 10800
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsResilverStalled"}and gjallarhorn:alert:lasted>=10800
         labels:
           alert_group: ""
           alert_id: ""
@@ -4230,8 +3852,8 @@ spec:
       - alert: ZfsScrubOverdue
         annotations:
           action: |-
-            {{if query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
-            Import the pool, run `zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it again.{{else}}Start one: `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
+            {{if
+            query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool)}}Import the pool, run `zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it again.{{else}}Start one: `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
           condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
           description: A scrub reads all data and repairs silent corruption while there
             is still a good copy.
@@ -4243,8 +3865,8 @@ spec:
           runbook_url: /runbooks/ZfsScrubOverdue
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for
             {{$value}} days. Run zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
-        expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"}and gjallarhorn:alert:lasted
-          >= 3600
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsScrubOverdue"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -4255,8 +3877,8 @@ spec:
             .*)$" "''$1''" $labels.pool}}`.'
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
           description: |-
-            ZFS slows down above 90 %, and writes fail when the pool is full.
-            {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
+            ZFS slows down above 90 %, and writes fail when the pool is full.{{range
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4264,10 +3886,10 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolCapacity
           summary: |-
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels -}}
-            {{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}, or add disks
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted
-          >= 900
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}{{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}, or add disks
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -4278,8 +3900,8 @@ spec:
             .*)$" "''$1''" $labels.pool}}`.'
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
           description: |-
-            The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
-            {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
+            The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".{{range
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4287,10 +3909,10 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolFull
           summary: |-
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels -}}
-            {{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}} now
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"}and gjallarhorn:alert:lasted
-          >= 300
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if
+            eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}{{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}} now
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolFull"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
