@@ -123,6 +123,7 @@ fn metrics_recordings_rules_and_dashboards_are_written_whole_or_not_at_all() {
         # There is room for some of the files.
         truncate -s -100K /etc/filler
         refused 'No space left' rules /etc/rules --force --router-url http://pi.lan
+        fill
         refused 'No space left' dashboards /etc/dashboards --force --router-url http://pi.lan"#,
     );
 }

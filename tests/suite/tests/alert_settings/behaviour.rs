@@ -44,7 +44,7 @@ fn a_host_is_found_with_its_domain_and_port_and_no_other_one() -> Result<()> {
         .map(|host| format!("{{instance=\"{host}\"}}"));
     let wanted = (
         "5m",
-        "group by (instance) (ALERTS)",
+        "group by (instance) (ALERTS{alertname=\"PiThrottled\"})",
         &firing.each_ref().map(String::as_str)[..],
     );
     with(
@@ -80,7 +80,7 @@ fn the_settings_of_a_host_and_of_a_pool_add_up() -> Result<()> {
         .chain(&more)
         .zip(&free)
         .flat_map(|((host, name, _), free)| pool(host, name, free));
-    let query = "group by (instance, pool, severity) (ALERTS)";
+    let query = "group by (instance, pool, severity) (ALERTS{alertname=\"ZfsPoolCapacity\"})";
     let all = [
         ("odin", "usb", "critical"),
         ("odin", "media", "critical"),
