@@ -1193,10 +1193,10 @@ alerts:
                 and gjallarhorn:term:free_part < 1.1 * (1 - <<percent>> / 100)
               ) < 1.1 * <<gibibytes>>
             )
-            and on (job, instance, device) (gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and <<fired>>))
+            and on (job, instance, device) (gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and <<fired>>))
           )
           * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}
+            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
             or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
             or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
             or gjallarhorn:term:mounts
@@ -1204,13 +1204,13 @@ alerts:
           "alert_id", "/", "job", "instance", "device"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}
+        or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
         and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
-        or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
+        or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
       annotations:
         condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < <<gibibytes>> * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - <<percent>> / 100
         summary: |-
-          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
           {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
           {{- else }}more than <<percent>>% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
   HostDiskFull:
@@ -1311,7 +1311,7 @@ alerts:
           # The fault.
           (100 * min by (job, instance, device) (gjallarhorn:term:inodes) < <<percent>>)
           * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}
+            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
             or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
             or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
             or gjallarhorn:term:mounts or 0 * node_filesystem_files
@@ -1319,9 +1319,9 @@ alerts:
           "alert_id", "/", "job", "instance", "device"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}
+        or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
         and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:inodes)
-        or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
+        or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
       annotations:
         condition: 100 * host_filesystem_files_free / host_filesystem_files < <<percent>>
   HostLinkSlow:

@@ -233,7 +233,7 @@ groups:
         "alert_id", "/", "job", "instance", "target", "item"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}
+      or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}
       and on (job, instance, target, item) (backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -249,7 +249,7 @@ groups:
         "alert_id", "/", "job", "instance", "target"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}
+      or gjallarhorn:current{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"}
       and on (job, instance, target) (
         backup_damaged
         or backup_unreadable_snapshots unless on (job, instance, target) backup_read_back_state
@@ -752,7 +752,7 @@ groups:
 
   # BackupVerifyFailed, from rules/source/essential/backup.yaml
   - alert: BackupVerifyFailed
-    expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}
+    expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}
     labels:
       alert_group: ''
       alert_id: ''
@@ -761,14 +761,14 @@ groups:
       action: Read the log of the verification. Make a new backup on another disk before you repair anything.
       condition: backup_verify_failed_timestamp_seconds > 0
       description: The stored data is damaged, or the verification itself did not work.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: failed verification alert cleared'
       runbook_url: /runbooks/BackupVerifyFailed
       summary: '{{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job'
 
   # BackupDamaged, from rules/source/essential/backup.yaml
   - alert: BackupDamaged
-    expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"} and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -779,7 +779,7 @@ groups:
         {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Claims:{{ range . }} {{ .Labels.part }}{{ end }}{{ else }} Then `restic check`.{{ end }}
       condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
       description: Where some files are damaged, others may be. New backups can depend on them too.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group="gjallarhorn-backup",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: damaged repository alert cleared'
       runbook_url: /runbooks/BackupDamaged
       summary: |-

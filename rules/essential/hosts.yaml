@@ -145,10 +145,10 @@ groups:
               and gjallarhorn:term:free_part < 1.1 * (1 - 90 / 100)
             ) < 1.1 * 20
           )
-          and on (job, instance, device) gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} >= 3600
+          and on (job, instance, device) gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} >= 3600
         )
         * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}
+          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
           or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
           or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
           or gjallarhorn:term:mounts
@@ -156,9 +156,9 @@ groups:
         "alert_id", "/", "job", "instance", "device"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}
+      or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
       and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
-      or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
+      or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostDiskFilling
@@ -171,7 +171,7 @@ groups:
         # The fault.
         (100 * min by (job, instance, device) (gjallarhorn:term:inodes) < 5)
         * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}
+          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
           or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
           or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
           or gjallarhorn:term:mounts or 0 * node_filesystem_files
@@ -179,9 +179,9 @@ groups:
         "alert_id", "/", "job", "instance", "device"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}
+      or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
       and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:inodes)
-      or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
+      or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostInodesLow
@@ -426,48 +426,48 @@ groups:
 
   # HostDiskFilling, from rules/source/essential/hosts.yaml
   - alert: HostDiskFilling
-    expr: gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find what is large: `sudo du -xh {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
         {{- if match "^/boot" $labels.alert_subject }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100
       description: Programs fail when they write to a full disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, disk space alert cleared
       runbook_url: /runbooks/HostDiskFilling
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
         {{- else }}more than 90% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
 
   # HostInodesLow, from rules/source/essential/hosts.yaml
   - alert: HostInodesLow
-    expr: gjallarhorn:alert:value{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"} and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find folders with many small files: `sudo du -x --inodes {{ or $labels.alert_subject "/" | printf "%q" }} | sort -n | tail -20`.
       condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, too many files alert cleared
       runbook_url: /runbooks/HostInodesLow
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} has too many files ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
 
   # HostDiskMissing, from rules/source/essential/hosts.yaml

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, ensure};
 
 use crate::layout::{self, bracketed, indented};
-use crate::memory::{CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, MOVED, OPEN, VALUE, with_state};
+use crate::memory::{
+    CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, MOVED, MOVED_FROM, OPEN, VALUE, with_state,
+};
 use crate::rule::Rule;
 use crate::source::{Alert, Group};
 use crate::template::Names;
@@ -103,7 +105,8 @@ fn matchers(group: &Group, alert: &Alert) -> String {
     let mut name = format!("alertname=\"{}\"", alert.name);
     // For some minutes after an upgrade, both groups have its series.
     if MOVED.contains(&alert.name.as_str()) {
-        name = format!("{name},alert_group=\"{}\"", group.name);
+        // Not by the name of its group: `gjallarhorn:evidence` lacks that where files are joined.
+        name = format!("{name},alert_group!~\"{MOVED_FROM}\"");
     }
     if group.severities(alert) == 1 {
         name

@@ -52,6 +52,9 @@ pub(crate) const MOVED: [&str; 4] = [
     "HostInodesLow",
 ];
 
+/// The groups that had them, as a pattern.
+pub(crate) const MOVED_FROM: &str = ".*(optional|house-hosts)";
+
 /// The rules that run before and after the checks of a group.
 #[derive(Deserialize)]
 pub(crate) struct Memory {
@@ -69,6 +72,7 @@ impl Memory {
             ("memory", MEMORY),
             ("alert", KEY),
             ("moved_names", &moved),
+            ("moved_from", MOVED_FROM),
         ];
         let built_in = built_in.map(|(name, value)| (name.to_owned(), value.to_owned()));
         let mut names = Names::new(memory.terms.clone().into_iter().chain(built_in));

@@ -25,7 +25,7 @@ terms:
   healthy: last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
   fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])
   # What their old group has recorded of the alerts that are now in another one.
-  moved: alertname=~"${moved_names}",alert_group=~".*(optional|house-hosts)"
+  moved: alertname=~"${moved_names}",alert_group=~"${moved_from}"
   # The right side of a join by alert needs no group.
   any_open: gjallarhorn:alert:open
   any_current: gjallarhorn:current

@@ -285,14 +285,14 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100)<20 or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100)<20 or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFilling
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
+          label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostInodesLow
@@ -843,23 +843,23 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 *
             2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes
             or host_filesystem_size_bytes) < 1 - 90 / 100
           description: Programs fail when they write to a full disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
           runbook_url: /runbooks/HostDiskFilling
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than 90% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than 90% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
         expr: |
-          gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and gjallarhorn:alert:lasted>=3600
+          gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -868,22 +868,22 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
           condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
           description: Nothing can create a file when the inodes are used up, although `df
             -h` still shows free space.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
           runbook_url: /runbooks/HostInodesLow
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
         expr: |
-          gjallarhorn:alert:value{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and gjallarhorn:alert:lasted>=1800
+          gjallarhorn:alert:value{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""
@@ -2278,14 +2278,14 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
+          label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupVerifyFailed
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
+          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupDamaged
@@ -2856,14 +2856,14 @@ spec:
             you repair anything.
           condition: backup_verify_failed_timestamp_seconds > 0
           description: The stored data is damaged, or the verification itself did not work.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: failed verification alert cleared'
           runbook_url: /runbooks/BackupVerifyFailed
           summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable.
             Read the log of its job'
-        expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}
+        expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}
         labels:
           alert_group: ""
           alert_id: ""
@@ -2876,7 +2876,7 @@ spec:
           condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
           description: Where some files are damaged, others may be. New backups can depend
             on them too.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group="gjallarhorn-backup",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: damaged repository alert cleared'
@@ -2885,7 +2885,7 @@ spec:
             {{$labels.target}}: {{with
             query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}}backup of {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
         expr: |
-          gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and gjallarhorn:alert:lasted>=1800
+          gjallarhorn:alert:value{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""

@@ -80,7 +80,8 @@ cd "$work"
 mkdir before
 git -C "$checkout" archive 79700ba5 deploy/helm rules dashboards | tar -x -C before
 "$tools/helm" install gjallarhorn before/deploy/helm/gjallarhorn
-"$tools/helm" upgrade gjallarhorn "$checkout/deploy/helm/gjallarhorn" --reuse-values
+# No node runs the Job that tries this upgrade.
+"$tools/helm" upgrade gjallarhorn "$checkout/deploy/helm/gjallarhorn" --reuse-values --no-hooks
 "$tools/helm" upgrade gjallarhorn "$checkout/deploy/helm/gjallarhorn" --reset-then-reuse-values --values values.yaml
 "$tools/helm" package --version 99.0.0 "$checkout/deploy/helm/gjallarhorn"
 "$tools/helm" upgrade gjallarhorn gjallarhorn-99.0.0.tgz --reset-then-reuse-values --set monitoring.dashboards.enabled=true \

@@ -85,6 +85,16 @@ fn the_plain_rules_that_differ_from_their_sources_fire_alike() -> Result<()> {
 #[test]
 #[ignore = "needs promtool and Helm"]
 fn every_alert_is_the_same_in_the_groups_of_setup_and_of_the_chart() -> Result<()> {
+    joined_rules_agree(takes_hours)
+}
+
+#[test]
+#[ignore = "needs promtool and Helm"]
+fn an_alert_that_has_changed_its_file_has_evidence_in_joined_groups() -> Result<()> {
+    joined_rules_agree(|case| case.alert == "BackupVerifyFailed")
+}
+
+fn joined_rules_agree(is_included: fn(&Case) -> bool) -> Result<()> {
     let label = format!("      {}: {}\n", LABEL.0, LABEL.1);
     let mut of_setup = Vec::new();
     for file in Source::parse(ALL_ON)?.rule_files()? {
@@ -95,7 +105,7 @@ fn every_alert_is_the_same_in_the_groups_of_setup_and_of_the_chart() -> Result<(
     for (name, rules) in of_chart(&helm()?, ALL_ON)? {
         chart.push(json!({"name": name, "rules": rules}));
     }
-    for_each(takes_hours, |case, default| {
+    for_each(is_included, |case, default| {
         let wanted = story(case, default, default)?;
         for groups in [&of_setup, &chart] {
             let found = story(case, default, &Rules::of(case, groups)?)?;
