@@ -12,7 +12,6 @@ import collections
 import json
 import re
 import resource
-import statistics
 import subprocess
 import tempfile
 import textwrap
@@ -25,7 +24,7 @@ from typing import Any
 from lib.results import measured, publish
 from lost_disk import PEER, TOP, start
 
-MINUTES, RUNS = 40, 3
+MINUTES, RUNS = 40, 5
 # The most CPU time, as a multiple of that of the plain rules.
 BUDGET = 2
 
@@ -49,11 +48,13 @@ def main() -> None:
 
 
 def table(work: Path, rules: dict[str, Path]) -> str:
-    runs = [[cpu_seconds(work, files, MINUTES) - cpu_seconds(work, files, 0) for files in rules.values()] for _ in range(RUNS)]
+    runs = [[(cpu_seconds(work, files, MINUTES), cpu_seconds(work, files, 0)) for files in rules.values()] for _ in range(RUNS)]
+    # Whatever else happens on the machine only adds time, so the shortest run counts.
+    seconds = [min(whole for whole, _ in times) - min(loading for _, loading in times) for times in zip(*runs, strict=True)]
     text = "| rules | CPU of one evaluation | ratio | budget |\n|---|---|---|---|\n"
     for index, name in enumerate(rules):
-        milliseconds = 1000 * statistics.median(run[index] for run in runs) / MINUTES
-        ratio = statistics.median(run[index] / run[0] for run in runs)
+        milliseconds = 1000 * seconds[index] / MINUTES
+        ratio = seconds[index] / seconds[0]
         verdict = f"{BUDGET}: {'met' if ratio <= BUDGET else 'missed'}" if index else ""
         text += f"| {name} | {milliseconds:.0f} ms | {ratio:.2f} | {verdict} |\n"
     return text
