@@ -28,17 +28,17 @@ pub(crate) const HEADER: &str = "# Written by `gjallarhorn-router alerts apply` 
 const SAME_ALERT: &str =
     "ignoring (alert_group, alert_id, alertstate, severity, default_severity, rules)";
 
-/// The rule file `file` of a set with the settings applied: `plain` itself if they change nothing
-/// in it, `None` if it is not wanted.
+/// The rule file `file` of a set with the settings applied: `original` itself if they change
+/// nothing in it, `None` if it is not wanted.
 ///
 /// # Errors
-/// `plain` is not the rule file from which the catalogue was made.
+/// `original` is not the rule file from which the catalogue was made.
 pub fn rule_file(
     catalogue: &Catalogue,
     settings: &Settings,
     set: &str,
     file: &str,
-    plain: &str,
+    original: &str,
 ) -> Result<Option<String>> {
     if !is_wanted(catalogue, settings, set, file) {
         return Ok(None);
@@ -46,9 +46,9 @@ pub fn rule_file(
     let mut changed = changed(catalogue, settings);
     changed.retain(|_, (alert, _)| alert.set == set && alert.file == file);
     if changed.is_empty() {
-        return Ok(Some(plain.to_owned()));
+        return Ok(Some(original.to_owned()));
     }
-    let mut rules: File = yaml_serde::from_str(plain)?;
+    let mut rules: File = yaml_serde::from_str(original)?;
     for group in &mut rules.groups {
         group.rules = change_group(&group.rules, &changed)?;
     }
@@ -97,9 +97,9 @@ pub fn recorded_settings(text: &str) -> Result<BTreeMap<String, Vec<BTreeMap<Str
         .collect())
 }
 
-pub(crate) fn change_group(plain: &[Rule], changed: &Changed<'_>) -> Result<Vec<Rule>> {
+pub(crate) fn change_group(original: &[Rule], changed: &Changed<'_>) -> Result<Vec<Rule>> {
     let (mut rules, mut switched_off) = (Vec::new(), Vec::new());
-    for rule in plain {
+    for rule in original {
         let name = rule
             .alert
             .as_ref()
@@ -274,9 +274,9 @@ impl Variant<'_> {
         })
     }
 
-    fn observed(&self, plain: &str) -> String {
+    fn observed(&self, original: &str) -> String {
         let expr = self
-            .fill(self.template.observed.as_deref().unwrap_or(plain))
+            .fill(self.template.observed.as_deref().unwrap_or(original))
             .replace("<<fired>>", &self.fired());
         self.scoped(expr)
     }
@@ -309,7 +309,7 @@ impl Variant<'_> {
 
     /// The record of the setting, the rules that end the alerts of other severities, and the
     /// alerting rule.
-    fn rules(&self, plain: &Rule) -> Vec<Rule> {
+    fn rules(&self, original: &Rule) -> Vec<Rule> {
         let severity = self.severity();
         let mut rules = vec![self.record()];
         for other in SEVERITIES
@@ -322,7 +322,7 @@ impl Variant<'_> {
                 "{}\nand {SAME_ALERT} {before}\nunless {SAME_ALERT} {now}",
                 self.own(VALUE)
             );
-            let mut rule = self.alerting(plain, other, expr);
+            let mut rule = self.alerting(original, other, expr);
             rule.annotations
                 .entry("evidence".into())
                 .and_modify(|text| {
@@ -342,7 +342,7 @@ impl Variant<'_> {
                 self.wait()
             );
         }
-        rules.push(self.alerting(plain, severity, expr));
+        rules.push(self.alerting(original, severity, expr));
         rules
     }
 
@@ -373,10 +373,10 @@ impl Variant<'_> {
         }
     }
 
-    fn alerting(&self, plain: &Rule, severity: &str, expr: String) -> Rule {
+    fn alerting(&self, original: &Rule, severity: &str, expr: String) -> Rule {
         let mut rule = Rule {
             expr,
-            ..plain.clone()
+            ..original.clone()
         };
         rule.labels
             .insert("severity".to_owned(), severity.to_owned());
