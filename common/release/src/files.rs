@@ -53,8 +53,18 @@ impl Destination {
             files.push((path, text.to_owned()));
         }
         let folder = self.write_rule_files(files)?;
+        // With both kinds loaded, every alert would fire twice.
+        let next = if self.plain {
+            format!(
+                "Wrote the plain alert rules. Load {folder}/*.yaml in place of the default rules."
+            )
+        } else {
+            format!(
+                "Wrote the alert rules. Add {folder}/*.yaml to `rule_files:` in prometheus.yml."
+            )
+        };
         Ok(format!(
-            "Wrote the alert rules. Add {folder}/*.yaml to `rule_files:` in prometheus.yml.\n\
+            "{next}\n\
              The directories `house` (for other exporters) and `optional` have more rules.\n"
         ))
     }
