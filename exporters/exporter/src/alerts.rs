@@ -47,6 +47,12 @@ mod tests {
                 list.contains(&format!("RoleMissing ({severity})")),
                 "{list}"
             );
+            let can_be_critical = ["zfs", "quorum"].contains(&kind.name);
+            assert_eq!(
+                list.contains("ExporterDown (critical"),
+                can_be_critical,
+                "{list}"
+            );
             assert_eq!(list.contains("Backup"), kind.name == "backup", "{list}");
             assert_eq!(
                 list.contains("SourceStale"),

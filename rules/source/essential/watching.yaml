@@ -46,6 +46,7 @@ groups:
       - alert: ExporterDown
         # Critical where the host had ZFS within the last day, or was the last one that reported its cluster. It keeps its severity after
         # that day: an alert whose labels change is a new alert. Ten minutes: a server with many disks needs most of them to reboot.
+        roles: [zfs, quorum]
         for: 10m
         expr: |-
           ${exporters} == 0
