@@ -127,10 +127,8 @@ impl Named for Discord {
             .content
             .extend(mentions.users.iter().map(|id| format!(" <@{id}>")));
         message.mentions = mentions;
-        let (body, to) = (
-            request::create(&message)?,
-            url.create(!message.links.is_empty()),
-        );
+        let body = request::create(&message)?;
+        let to = url.create(!message.links.is_empty());
         self.request(Method::POST, &to, Some(body), credentials)
             .await
             .map(drop)
