@@ -3,7 +3,8 @@
 
 #![no_main]
 
-use gjallarhorn_engine::{Alert, DeliveryId, Engine, Event, Policy, Status, Timestamp, Webhook};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Alert, DeliveryId, Engine, Policy, Status, Timestamp, Webhook};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let text = String::from_utf8_lossy(bytes);
@@ -11,7 +12,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         Engine::new(Policy::default()),
         Timestamp::from_secs(1_766_686_200),
     );
-    engine.apply(now, &engine.configured());
+    engine.apply_event(now, &engine.event_for_policy());
     for (name, status, evidence) in [
         (
             "A",
@@ -36,7 +37,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
             alerts: vec![alert],
             ..Webhook::default()
         });
-        engine.apply(
+        engine.apply_event(
             now,
             &Event::Received {
                 source: "fuzz".to_owned(),
@@ -45,7 +46,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
             },
         );
         now = Timestamp(now.0 + 310_000);
-        engine.apply(now, &Event::Clock);
+        engine.apply_event(now, &Event::Clock);
         assert!(
             engine.wake_at().is_none_or(|at| at > now),
             "the event loop would never rest"

@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::event::Event;
 use crate::webhook::Alert;
 use crate::webhook::evidence::Report;
 
@@ -30,44 +29,4 @@ pub fn is_our_watchdog(alert: &Alert) -> bool {
         .get("runbook_url")
         .is_some_and(|url| url.contains("/runbooks/Watchdog"))
         || Report::of(alert).is_some()
-}
-
-/// The label in which an event has the finding.
-const LABEL: &str = "chain";
-/// Its values.
-const FINDINGS: [(&str, Option<ChainBreak>); 6] = [
-    ("intact", None),
-    ("alertmanager_down", Some(ChainBreak::AlertmanagerDown)),
-    ("prometheus_down", Some(ChainBreak::PrometheusDown)),
-    ("not_forwarded", Some(ChainBreak::NotForwarded)),
-    ("no_rules", Some(ChainBreak::NoRules)),
-    ("no_watchdog", Some(ChainBreak::NoWatchdog)),
-];
-
-/// The event for a finding about a sender. Its alert has no name and no evidence, so earlier
-/// releases ignore it.
-pub(crate) fn event(sender: &str, found: Option<ChainBreak>) -> Event {
-    let words = FINDINGS.iter().filter(|(_, finding)| *finding == found);
-    let labels = words
-        .map(|(word, _)| (LABEL.to_owned(), (*word).to_owned()))
-        .collect();
-    Event::Reported {
-        source: sender.to_owned(),
-        watchdog: Box::new(Alert {
-            labels,
-            ..Alert::default()
-        }),
-    }
-}
-
-/// Whether the alert of an [`Event::Reported`] is a finding. A Watchdog alert has a name, and may
-/// have any other label.
-pub(crate) fn is_finding(alert: &Alert) -> bool {
-    alert.labels.keys().eq([LABEL])
-}
-
-/// The break in such an alert; `None` if the chain is intact.
-pub(crate) fn finding(alert: &Alert) -> Option<ChainBreak> {
-    let value = alert.labels.get(LABEL)?;
-    FINDINGS.iter().find(|(word, _)| word == value)?.1
 }

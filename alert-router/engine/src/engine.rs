@@ -1,25 +1,23 @@
-//! The engine: one value that changes only through [`Engine::apply`].
+//! The engine: one value that changes only through [`Engine::apply_event`].
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::apply;
-use crate::apply::format_1::Format1Event;
 use crate::chain::ChainBreak;
 use crate::commands::Commands;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::fault::{Fault, Part};
-use crate::learned::Learned;
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
 use crate::notification::Notification;
 use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
-use crate::reaction::{NewReaction, OpenMessage, ReactionChange, ReactionSilence};
+use crate::reaction::{OpenMessage, ReactionSilence};
 use crate::render::muted::Muted;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
-use crate::scrape::{Scrape, ScrapeQuestion};
+use crate::scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
 use crate::state::{Group, RestoreError, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Webhook};
@@ -27,9 +25,9 @@ use crate::webhook::{Alert, Labels, Webhook};
 /// Decides which notifications the targets are sent.
 #[derive(Clone, Debug)]
 pub struct Engine {
-    policy: Policy,
+    pub(crate) policy: Policy,
     commands: Commands,
-    state: State,
+    pub(crate) state: State,
 }
 
 /// The state of an engine at one time.
@@ -109,7 +107,7 @@ pub struct ReportedAlert {
 }
 
 impl Engine {
-    /// A new engine. Apply [`Engine::configured`] at once, so that alerts that fired before are
+    /// A new engine. Apply [`Engine::event_for_policy`] at once, so that alerts that fired before are
     /// combined into one message.
     pub fn new(policy: Policy) -> Self {
         Self {
@@ -119,7 +117,7 @@ impl Engine {
         }
     }
 
-    /// Changes the policy. The state is kept. Apply [`Engine::configured`] next.
+    /// Changes the policy. The state is kept. Apply [`Engine::event_for_policy`] next.
     pub fn set_policy(&mut self, policy: Policy) {
         self.policy = policy;
         self.state.rebuild_index(&self.policy);
@@ -134,7 +132,7 @@ impl Engine {
     }
 
     /// The event that announces the targets and senders of the policy.
-    pub fn configured(&self) -> Event {
+    pub fn event_for_policy(&self) -> Event {
         let targets = self.policy.targets.keys().cloned().collect();
         Event::Configured {
             targets,
@@ -148,14 +146,8 @@ impl Engine {
     }
 
     /// Applies an event. The same events in the same order always give the same state.
-    pub fn apply(&mut self, at: Timestamp, event: &Event) -> Vec<Decision> {
+    pub fn apply_event(&mut self, at: Timestamp, event: &Event) -> Vec<Decision> {
         apply::apply(&mut self.state, &self.policy, &self.commands, at, event)
-    }
-
-    /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because
-    /// the router that wrote it had none.
-    pub fn apply_format_1(&mut self, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
-        self.state.apply_format_1(&self.policy, at, event)
     }
 
     /// Makes the engine believe every end, as earlier releases did, until the next
@@ -192,13 +184,6 @@ impl Engine {
         plan::next(&self.state, &self.policy, target, now, self.policy.storm)
     }
 
-    /// The same for a target that accepts only few more messages: all notifications of a kind are
-    /// combined into one.
-    #[deprecated(since = "0.3.0", note = "use `next_beside` with `combine`")]
-    pub fn next_combined(&self, target: &TargetName, now: Timestamp) -> Next {
-        plan::next(&self.state, &self.policy, target, now, 1)
-    }
-
     /// The same as [`Engine::next`], for a router that may have a partner. `combine` joins all
     /// notifications of a kind. `view` is `None` unless the partner was asked within the last
     /// seconds; nothing is sent then.
@@ -224,8 +209,9 @@ impl Engine {
     }
 
     /// The event that follows from the partner's last answer, if any.
-    pub fn learn(&self, view: &PartnerView) -> Option<Event> {
-        partner::learn(&self.state, &self.policy, view).map(Event::from)
+    pub fn event_for_partner(&self, view: &PartnerView) -> Option<Event> {
+        let news = Box::new(partner::learn(&self.state, &self.policy, view)?);
+        Some(Event::PartnerKnows { news })
     }
 
     /// The event that follows from asking Alertmanager for this project's Watchdog alert, if any.
@@ -234,7 +220,7 @@ impl Engine {
     /// `found` is `None` if it has the alert, and `has_other_watchdog` says whether it has that of
     /// another project. The finding is about the only sender with a Watchdog alert, or else about
     /// `usual_sender`.
-    pub fn probed(
+    pub fn event_for_probe(
         &self,
         usual_sender: &str,
         found: Option<ChainBreak>,
@@ -267,14 +253,11 @@ impl Engine {
 
     /// The event that says whether [`Engine::scrape_questions`] are answered from now on; `None` if
     /// that is known. Apply it at each start.
-    pub fn ask_prometheus(&self, is_asked: bool) -> Option<Event> {
+    pub fn event_for_prometheus(&self, is_asked: bool) -> Option<Event> {
         if self.state.asks_prometheus == is_asked {
             return None;
         }
-        Some(Event::from(Learned {
-            asks_prometheus: Some(is_asked),
-            ..Learned::default()
-        }))
+        Some(Event::AsksPrometheus { is_asked })
     }
 
     /// The alerts whose end waits for an answer of Prometheus. Ask at once about a new one, and
@@ -284,7 +267,7 @@ impl Engine {
     }
 
     /// The event for the answers; `None` if they are the same as the last ones.
-    pub fn scraped(answers: &[(ScrapeQuestion, Scrape)]) -> Option<Event> {
+    pub fn event_for_scrapes(answers: &[(ScrapeQuestion, Scrape)]) -> Option<Event> {
         let scrapes: Vec<_> = answers
             .iter()
             .filter_map(|(question, answer)| question.change(*answer))
@@ -292,22 +275,18 @@ impl Engine {
         if scrapes.is_empty() {
             return None;
         }
-        Some(Event::from(Learned {
-            scrapes,
-            ..Learned::default()
-        }))
+        Some(Event::Scraped {
+            answers: ScrapeAnswers(scrapes),
+        })
     }
 
     /// The event that says of which targets the reactions are read from now on; `None` if that is
     /// known. Apply it at each start.
-    pub fn read_reactions(&self, targets: Vec<TargetName>) -> Option<Event> {
+    pub fn event_for_reaction_targets(&self, targets: Vec<TargetName>) -> Option<Event> {
         if self.state.reaction_targets == targets {
             return None;
         }
-        Some(Event::from(Learned {
-            reaction_targets: Some(targets),
-            ..Learned::default()
-        }))
+        Some(Event::ReadsReactions { targets })
     }
 
     /// Up to `most` messages whose reactions should be read, the most important first.
@@ -315,14 +294,8 @@ impl Engine {
         self.state.open_messages(target, most)
     }
 
-    /// No silence: the engine itself keeps what a reaction mutes.
-    #[deprecated(since = "0.4.0", note = "a reaction makes no silence")]
-    pub fn silences_for(&self, _reaction: &NewReaction, _now: Timestamp) -> Vec<ReactionSilence> {
-        Vec::new()
-    }
-
     /// The id of a message, and the silences that 0.3.0 has made for it. End them in Alertmanager,
-    /// and then apply [`ReactionChange::SilencesEnded`].
+    /// and then apply [`crate::ReactionChange::SilencesEnded`].
     pub fn spent_silences(
         &self,
         target: &TargetName,
@@ -345,7 +318,7 @@ impl Engine {
     }
 
     /// The event that says which fault a part of the router has; `None` if that is known.
-    pub fn fault_seen(&self, part: Part, fault: Option<Fault>) -> Option<Event> {
+    pub fn event_for_fault(&self, part: Part, fault: Option<Fault>) -> Option<Event> {
         let open = self.state.faults_of(part);
         let is_known = match &fault {
             Some(fault) => open
@@ -356,40 +329,12 @@ impl Engine {
         if is_known {
             return None;
         }
-        Some(Event::from(Learned {
-            fault: Some((part, fault)),
-            ..Learned::default()
-        }))
-    }
-
-    /// The event that stops a target, for [`crate::Outcome::Gone`] of a request that is no
-    /// notification.
-    pub fn target_gone(target: TargetName, reason: String) -> Event {
-        Event::from(Learned {
-            gone_target: Some((target, reason)),
-            ..Learned::default()
-        })
-    }
-
-    /// The event for a change of a message's reactions.
-    pub fn reacted(change: ReactionChange) -> Event {
-        Event::from(Learned {
-            reaction: Some(change),
-            ..Learned::default()
-        })
+        Some(Event::FaultSeen { part, fault })
     }
 
     /// The day for which a target last got the weekly report.
     pub fn last_weekly_report(&self, target: &TargetName) -> Option<&str> {
         self.state.weekly_reports.get(target).map(String::as_str)
-    }
-
-    /// The event that says that a target has got the weekly report for a day.
-    pub fn weekly_report_sent(target: TargetName, day: String) -> Event {
-        Event::from(Learned {
-            weekly_report: Some((target, day)),
-            ..Learned::default()
-        })
     }
 
     /// When an [`Event::Clock`] will change something; `None` if there is no timer.

@@ -4,14 +4,20 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::learned::Learned;
+use crate::chain::ChainBreak;
+use crate::fault::{Fault, Part};
 use crate::names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 use crate::notification::Notification;
+use crate::partner_news::PartnerNews;
+use crate::reaction::ReactionChange;
+use crate::scrape::ScrapeAnswers;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Webhook};
 
-/// One event. It is written to the journal and then applied.
+/// One event. It is written to the journal and then applied. The names of its variants and fields
+/// are part of the journal's format.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Event {
     /// A webhook was accepted.
     Received {
@@ -95,13 +101,19 @@ pub enum Event {
         alerts: Vec<AlertKey>,
     },
     /// Alertmanager's API has this Watchdog alert. Its evidence counts, but it does not show that
-    /// webhooks arrive. [`crate::Engine::probed`] also says with this event that the API lacks the
-    /// alert.
+    /// webhooks arrive.
     Reported {
         /// The configured name of the sender.
         source: String,
         /// The alert.
         watchdog: Box<Alert>,
+    },
+    /// The router has asked Alertmanager for this project's Watchdog alert.
+    Probed {
+        /// The configured name of the sender.
+        source: String,
+        /// Why Alertmanager lacks the alert; `None` if it has it.
+        found: Option<ChainBreak>,
     },
     /// A person closes the unknown alerts of a group, because what they are about was removed. Only
     /// a new sight of the fault opens them again.
@@ -139,21 +151,89 @@ pub enum Event {
         /// Why the last question failed, for people.
         reason: String,
     },
-    /// The partner has sent notifications, or knows of an end or of what a person has done. Or
-    /// Prometheus has said whether scrape targets are up, a person has reacted to a message, the
-    /// weekly report was sent, or the router has seen a fault of its own or of a target.
-    Learned {
-        /// Only the engine makes this, for example in [`crate::Engine::learn`].
-        learned: Box<Learned>,
+    /// The partner has sent notifications, or knows of an end or of what a person has done.
+    PartnerKnows {
+        /// What is new to this router.
+        news: Box<PartnerNews>,
+    },
+    /// The router begins or ceases to answer [`crate::Engine::scrape_questions`].
+    AsksPrometheus {
+        /// Whether it answers them from now on.
+        is_asked: bool,
+    },
+    /// Prometheus has said whether scrape targets are up.
+    Scraped {
+        /// The answers that differ from the last ones.
+        answers: ScrapeAnswers,
+    },
+    /// The targets whose reactions are read have changed.
+    ReadsReactions {
+        /// All of them.
+        targets: Vec<TargetName>,
+    },
+    /// The reactions to a message have changed.
+    Reacted {
+        /// How.
+        change: ReactionChange,
+    },
+    /// A target has got the weekly report.
+    WeeklyReportSent {
+        /// The target.
+        target: TargetName,
+        /// The day of the report.
+        day: String,
+    },
+    /// A request that is no notification has ended with [`Outcome::Gone`]. This stops the target.
+    TargetGone {
+        /// The target.
+        target: TargetName,
+        /// The reason, for people.
+        reason: String,
+    },
+    /// The router has looked at a part of itself.
+    FaultSeen {
+        /// The part.
+        part: Part,
+        /// Its fault; `None` if it has none any more.
+        fault: Option<Fault>,
     },
     /// A timer has expired; see [`crate::Engine::wake_at`].
     Clock,
 }
 
-impl From<Learned> for Event {
-    fn from(learned: Learned) -> Self {
-        Self::Learned {
-            learned: Box::new(learned),
+impl Event {
+    /// What the journal calls it.
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Received { .. } => "received",
+            Self::Unreadable { .. } => "unreadable",
+            Self::Started { .. } => "started",
+            Self::Answered { .. } => "answered",
+            Self::Interrupted { .. } => "interrupted",
+            Self::Configured { .. } => "configured",
+            Self::TableFull => "table-full",
+            Self::ClockSet { .. } => "clock-set",
+            Self::Resumed { .. } => "resumed",
+            Self::Maintenance { .. } => "maintenance",
+            Self::Gone { .. } => "gone",
+            Self::Listed { .. } => "listed",
+            Self::Reported { .. } => "reported",
+            Self::Removed { .. } => "removed",
+            Self::Acknowledged { .. } => "acknowledged",
+            Self::Unacknowledged { .. } => "unacknowledged",
+            Self::Suppressed { .. } => "suppressed",
+            Self::PartnerSeen { .. } => "partner-seen",
+            Self::PartnerDown { .. } => "partner-down",
+            Self::Probed { .. } => "probed",
+            Self::PartnerKnows { .. } => "partner-knows",
+            Self::AsksPrometheus { .. } => "asks-prometheus",
+            Self::Scraped { .. } => "scraped",
+            Self::ReadsReactions { .. } => "reads-reactions",
+            Self::Reacted { .. } => "reacted",
+            Self::WeeklyReportSent { .. } => "weekly-report-sent",
+            Self::TargetGone { .. } => "target-gone",
+            Self::FaultSeen { .. } => "fault-seen",
+            Self::Clock => "clock",
         }
     }
 }

@@ -9,7 +9,7 @@
 //! what the engine decides:
 //!
 //! ```no_run
-//! # use gjallarhorn_engine::*;
+//! # use gjallarhorn_engine::{event::Event, *};
 //! # fn now() -> Timestamp { Timestamp::default() }
 //! # fn journal(_: &Event) {}
 //! # fn ledger(_: Vec<Decision>) {}
@@ -21,33 +21,33 @@
 //! let (checkpoint, later) = stored();
 //! let mut engine = Engine::restore(policy, &checkpoint)?; // or Engine::new(policy)
 //! for (at, event) in &later {
-//!     engine.apply(*at, event);
+//!     engine.apply_event(*at, event);
 //! }
-//! let configured = engine.configured();
+//! let configured = engine.event_for_policy();
 //! journal(&configured);
-//! ledger(engine.apply(now(), &configured));
+//! ledger(engine.apply_event(now(), &configured));
 //! for attempt in engine.in_flight() {
 //!     let event = Event::Interrupted { attempt };
 //!     journal(&event);
-//!     ledger(engine.apply(now(), &event));
+//!     ledger(engine.apply_event(now(), &event));
 //! }
 //!
 //! // A webhook: parse it, write it to the journal, respond with status 200, apply it.
 //! let webhook = Box::new(parse(body, &Limits::default())?);
 //! let event = Event::Received { source: "am".into(), delivery: DeliveryId("17".into()), webhook };
 //! journal(&event);
-//! ledger(engine.apply(now(), &event));
+//! ledger(engine.apply_event(now(), &event));
 //!
 //! // For each target, after every event and at the time that `WaitUntil` names. Each target has one notification in flight.
 //! match engine.next(&target, now()) {
 //!     Next::Notification(notification) => {
 //!         let started = Event::Started { notification: notification.clone() };
 //!         journal(&started); // After a crash it is known that this message may have arrived.
-//!         ledger(engine.apply(now(), &started));
+//!         ledger(engine.apply_event(now(), &started));
 //!         let outcome = transport(engine.draft(&notification).discord(), notification.edits.as_deref());
 //!         let answered = Event::Answered { attempt: notification.attempt.clone(), outcome };
 //!         journal(&answered);
-//!         ledger(engine.apply(now(), &answered));
+//!         ledger(engine.apply_event(now(), &answered));
 //!     }
 //!     Next::WaitUntil(_at) => {} // ask again then
 //!     Next::Idle => {}           // ask again after an event
@@ -56,7 +56,7 @@
 //! // Timers, such as that of a silent sender. `wake_at` says when the next one expires.
 //! if engine.wake_at().is_some_and(|at| at <= now()) {
 //!     journal(&Event::Clock);
-//!     ledger(engine.apply(now(), &Event::Clock));
+//!     ledger(engine.apply_event(now(), &Event::Clock));
 //! }
 //! # Ok(())
 //! # }
@@ -94,17 +94,22 @@
 mod apply;
 mod chain;
 mod commands;
+#[deprecated(
+    since = "0.4.0",
+    note = "the description of the item names what replaces it"
+)]
+mod compat;
 mod decision;
 mod describe;
 mod ending;
 mod engine;
-mod event;
+pub mod event;
 mod fault;
 mod labels;
-mod learned;
 mod names;
 pub mod notification;
 mod partner;
+mod partner_news;
 pub mod plan;
 pub mod policy;
 mod preview;
@@ -116,18 +121,19 @@ mod text;
 mod time;
 pub mod webhook;
 
-pub use apply::format_1::Format1Event;
 pub use chain::{ChainBreak, is_our_watchdog};
 pub use commands::Commands;
+#[expect(deprecated, reason = "the released paths")]
+pub use compat::{Event, Format1Event, Learned};
 pub use decision::{Decision, DecisionKind};
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
-pub use event::{Event, Outcome, Suppression};
+pub use event::{Outcome, Suppression};
 pub use fault::{Fault, Part};
 pub use labels::identity::Identity;
-pub use learned::Learned;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 pub use notification::{Digest, Kind, Notification, NotifiedGroup};
 pub use partner::{PartnerReport, PartnerTarget, PartnerView};
+pub use partner_news::PartnerNews;
 pub use plan::Next;
 pub use policy::{
     Action, ActionLinks, Bounds, Capabilities, Fallback, InhibitRule, Matcher, MatcherError,
@@ -142,7 +148,7 @@ pub use render::{
     AlertDetails, Attachment, ChatMessage, DiscordMessage, Draft, Embed, Field, FiringGroup,
     GraphSubject, GroupDetails, Importance, Link, MailMessage, PushMessage, Span,
 };
-pub use scrape::{Scrape, ScrapeQuestion};
+pub use scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
 pub use state::{CHECKPOINT_VERSION, RestoreError};
 pub use time::{Timestamp, Zone};
 pub use webhook::{Alert, Labels, Limits, ParseError, Status, Webhook, parse};

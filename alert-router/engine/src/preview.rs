@@ -77,7 +77,7 @@ impl<'a> PreviewEngine<'a> {
             ..Policy::default()
         });
         // The engine was started before everything, so no alert fired or ended before its start.
-        engine.apply(Timestamp(i64::MIN), &engine.configured());
+        engine.apply_event(Timestamp(i64::MIN), &engine.event_for_policy());
         Self {
             engine,
             target,
@@ -93,7 +93,7 @@ impl<'a> PreviewEngine<'a> {
             delivery,
             webhook: Box::new(webhook),
         };
-        self.engine.apply(self.now, &event);
+        self.engine.apply_event(self.now, &event);
     }
 
     /// The next notification. One that would be sent later is dated now.
@@ -116,13 +116,13 @@ impl<'a> PreviewEngine<'a> {
             remote_id: Some("preview".to_owned()),
             link: None,
         };
-        self.engine.apply(
+        self.engine.apply_event(
             self.now,
             &Event::Started {
                 notification: Box::new(notification.clone()),
             },
         );
-        self.engine.apply(
+        self.engine.apply_event(
             self.now,
             &Event::Answered {
                 attempt: notification.attempt.clone(),

@@ -53,3 +53,7 @@ impl Scrape {
         }
     }
 }
+
+/// Answers to [`ScrapeQuestion`]s, as the journal keeps them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScrapeAnswers(pub(crate) Vec<(AlertRef, Scrape)>);

@@ -4,7 +4,7 @@
 //! later. With such a jump the timers of the engine would expire at once, or not for years. So this
 //! clock takes over small differences only and reports larger ones with [`Clock::jump`]. The event
 //! loop then moves all times in the engine by the same amount
-//! ([`gjallarhorn_engine::Event::ClockSet`]).
+//! ([`gjallarhorn_engine::event::Event::ClockSet`]).
 
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;

@@ -11,6 +11,7 @@ pub mod api;
 pub mod arrivals;
 pub mod auth;
 pub mod clock;
+mod compat;
 pub mod config;
 pub mod endpoint;
 pub mod event_loop;
@@ -19,7 +20,6 @@ mod frame;
 pub mod graph;
 mod installation;
 pub mod journal;
-pub mod journal_rows;
 pub mod ledger;
 pub mod metrics;
 mod names;
@@ -38,3 +38,10 @@ pub mod worker;
 
 /// The released path of [`api::alertmanager`].
 pub use api::alertmanager as alertmanagers;
+
+/// The released path of [`journal::rows`].
+pub mod journal_rows {
+    #[expect(deprecated, reason = "the released paths")]
+    pub use crate::compat::events::replay;
+    pub use crate::journal::rows::*;
+}

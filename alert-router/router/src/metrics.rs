@@ -6,7 +6,8 @@
 
 use std::time::Duration;
 
-use gjallarhorn_engine::{Event, Outcome};
+use gjallarhorn_engine::Outcome;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_metrics::{Cumulative, Definition, Family, HistogramFamily, SnapshotBuilder};
 use prometheus::core::Collector;
 use prometheus::proto::MetricFamily;
@@ -109,7 +110,7 @@ impl Metrics {
     }
 
     /// An event was applied.
-    pub fn saw(&self, event: &Event) {
+    pub(crate) fn count_event(&self, event: &Event) {
         let (attempt, outcome) = match event {
             Event::Answered { attempt, outcome } => (attempt, outcome_word(outcome)),
             Event::Interrupted { attempt } => (attempt, "interrupted"),

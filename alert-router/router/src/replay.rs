@@ -1,9 +1,11 @@
 //! Restores the engine from a checkpoint and the events after it, whichever release wrote them.
 
-use gjallarhorn_engine::{Engine, Event, Format1Event, Limits, Policy, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Engine, Limits, Policy, Timestamp};
 use gjallarhorn_service::failure::chain;
 use tracing::error;
 
+use crate::compat::old_journals;
 use crate::installation::COMMANDS;
 use crate::journal::load::StoredEvent;
 use crate::journal::rows::{
@@ -44,7 +46,7 @@ impl Replay {
             }
             None => {}
         }
-        let may_be_old = checkpoint.is_none_or(Format1Event::may_follow);
+        let may_be_old = checkpoint.is_none_or(old_journals::may_be_format_1);
         let old = stored
             .events
             .iter()
@@ -108,7 +110,7 @@ impl Replay {
 /// The size of a webhook was checked when it was accepted, against a limit that may be above the
 /// default.
 fn read(row: &StoredEvent) -> Option<Event> {
-    rows::read(
+    rows::read_event(
         row,
         &Limits {
             bytes: usize::MAX,
@@ -118,7 +120,7 @@ fn read(row: &StoredEvent) -> Option<Event> {
 }
 
 fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
-    let rows = rows::apply(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
+    let rows = rows::apply_event(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
     if row.kind == OLD_CONFIGURED {
         engine.believe_every_end();
     }
@@ -132,14 +134,7 @@ fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
 }
 
 fn apply_format_1(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
-    let old = read(row)
-        .map(Format1Event::Current)
-        .or_else(|| Format1Event::read(&row.body))?;
     let at = Timestamp(row.at_ms);
-    let decisions = engine.apply_format_1(at, &old);
-    let event = match old {
-        Format1Event::Current(event) => event,
-        Format1Event::Silent { .. } => Event::Clock,
-    };
+    let (event, decisions) = old_journals::apply_format_1(engine, at, read(row), &row.body)?;
     Some(rows::ledger_rows(row.seq, at, &event, &decisions))
 }

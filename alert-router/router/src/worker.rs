@@ -12,7 +12,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use gjallarhorn_engine::{Draft, Event, Next, Notification, Outcome, TargetName};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Draft, Next, Notification, Outcome, TargetName};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;

@@ -1,14 +1,19 @@
 //! What a phone gets of the alerts, in simulated time: the grouping of an
 //! Alertmanager, then the router's engine with its default configuration. Times are seconds
 //! since the start, as in promtool.
+#![expect(
+    deprecated,
+    reason = "the router exports only its released configuration"
+)]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    DeliveryId, Engine, Event, Labels, Limits, Next, Outcome, Scrape, Severity, TargetName,
-    Timestamp, Zone,
+    DeliveryId, Engine, Labels, Limits, Next, Outcome, Scrape, Severity, TargetName, Timestamp,
+    Zone,
 };
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_router::config::{Config, policy};
@@ -121,7 +126,7 @@ impl Phone {
             "preview: false\ndiscord: {phone: {webhook_url_file: /url}}\n",
         )?;
         let mut engine = Engine::new(policy(&config, Zone::default())?);
-        engine.apply(time(MIDNIGHT - 86_400), &engine.configured());
+        engine.apply_event(time(MIDNIGHT - 86_400), &engine.event_for_policy());
         let start = MIDNIGHT + hour * 3600;
         Ok(Self {
             start,
@@ -140,7 +145,7 @@ impl Phone {
             host: host.to_owned(),
             until: self.at(self.now + seconds),
         };
-        self.engine.apply(self.at(self.now), &event);
+        self.engine.apply_event(self.at(self.now), &event);
     }
 
     /// A person silences the alerts of this name in Alertmanager, which then sends no webhook about
@@ -163,9 +168,12 @@ impl Phone {
             let answer = answer(&question.labels);
             answers.push((question, answer));
         }
-        let events = [self.engine.ask_prometheus(true), Engine::scraped(&answers)];
+        let events = [
+            self.engine.event_for_prometheus(true),
+            Engine::event_for_scrapes(&answers),
+        ];
         for event in events.iter().flatten() {
-            self.engine.apply(self.at(self.now), event);
+            self.engine.apply_event(self.at(self.now), event);
         }
     }
 
@@ -223,7 +231,7 @@ impl Phone {
                 .wake_at()
                 .is_some_and(|time| time <= self.at(self.now))
             {
-                self.engine.apply(self.at(self.now), &Event::Clock);
+                self.engine.apply_event(self.at(self.now), &Event::Clock);
             }
             self.deliver();
         }
@@ -273,7 +281,7 @@ impl Phone {
                 )?);
                 self.webhooks += 1;
                 let delivery = DeliveryId(self.webhooks.to_string());
-                self.engine.apply(
+                self.engine.apply_event(
                     now,
                     &Event::Received {
                         source: "alertmanager".to_owned(),
@@ -299,13 +307,14 @@ impl Phone {
                 text: format!("{:?}", draft.discord()),
             });
             let attempt = notification.attempt.clone();
-            self.engine.apply(now, &Event::Started { notification });
+            self.engine
+                .apply_event(now, &Event::Started { notification });
             let outcome = Outcome::Delivered {
                 remote_id: Some(self.messages.len().to_string()),
                 link: None,
             };
             self.engine
-                .apply(now, &Event::Answered { attempt, outcome });
+                .apply_event(now, &Event::Answered { attempt, outcome });
         }
     }
 }

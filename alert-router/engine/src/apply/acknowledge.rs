@@ -3,8 +3,8 @@
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::event::Suppression;
-use crate::learned::next_version;
 use crate::names::GroupId;
+use crate::partner_news::next_version;
 use crate::state::{Group, State};
 use crate::text::day_and_time;
 

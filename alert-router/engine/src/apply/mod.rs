@@ -12,7 +12,6 @@
 mod acknowledge;
 mod changes;
 mod clock;
-pub(crate) mod format_1;
 mod group_update;
 mod inhibit;
 mod maintenance;
@@ -29,7 +28,6 @@ mod successor;
 mod table;
 mod webhook;
 
-use crate::chain;
 use crate::commands::Commands;
 use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
@@ -107,9 +105,7 @@ pub(crate) fn apply(
         Event::Maintenance { host, until } => state.order_maintenance(context, host, *until),
         Event::Gone { source, alerts } => state.end_gone(context, source, alerts),
         Event::Listed { source, alerts } => state.record_listed(context, source, alerts),
-        Event::Reported { source, watchdog } if chain::is_finding(watchdog) => {
-            state.record_finding(context, source, chain::finding(watchdog));
-        }
+        Event::Probed { source, found } => state.record_finding(context, source, *found),
         Event::Reported { source, watchdog } => {
             state.read_listed_watchdog(context, source, watchdog)
         }
@@ -122,18 +118,16 @@ pub(crate) fn apply(
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
         Event::PartnerSeen { name } => state.partner_seen(context, name),
         Event::PartnerDown { name, reason } => state.partner_down(context, name, reason),
-        Event::Learned { learned } => {
-            state.learn(context, learned);
-            state.learn_scrapes(context, learned);
-            state.learn_reactions(context, learned);
-            state.weekly_reports.extend(learned.weekly_report.clone());
-            if let Some((target, reason)) = &learned.gone_target {
-                state.target_gone(context, target, reason);
-            }
-            if let Some((part, fault)) = &learned.fault {
-                state.report_fault(context, *part, fault.as_ref());
-            }
+        Event::PartnerKnows { news } => state.learn(context, news),
+        Event::AsksPrometheus { is_asked } => state.set_asks_prometheus(context, *is_asked),
+        Event::Scraped { answers } => state.record_scrapes(context, answers),
+        Event::ReadsReactions { targets } => state.set_reaction_targets(context, targets),
+        Event::Reacted { change } => state.react(context, change),
+        Event::WeeklyReportSent { target, day } => {
+            state.weekly_reports.insert(target.clone(), day.clone());
         }
+        Event::TargetGone { target, reason } => state.target_gone(context, target, reason),
+        Event::FaultSeen { part, fault } => state.report_fault(context, *part, fault.as_ref()),
         Event::Clock => state.tick(context),
     }
     log.into_decisions()

@@ -4,13 +4,13 @@ use super::Context;
 use super::own_alerts::OwnAlert;
 use crate::decision::DecisionKind;
 use crate::ending::Ending;
-use crate::learned::{
-    Acknowledgement, End, GroupAt, Learned, MaintenanceOrder, Told, What, next_version,
-};
 use crate::names::GroupId;
+use crate::partner_news::{
+    Acknowledgement, End, GroupAt, MaintenanceOrder, PartnerNews, Told, What, next_version,
+};
 use crate::policy::{PARTNER_DOWN, PartnerRole, Policy, Severity};
 use crate::state::target::Failures;
-use crate::state::{Group, State};
+use crate::state::{Group, State, watched};
 use crate::time::Timestamp;
 use crate::webhook::Status;
 
@@ -117,24 +117,24 @@ impl State {
     }
 
     /// Applies what was learned. A group that has changed since it was compared is compared again.
-    pub(super) fn learn(&mut self, context: &mut Context<'_>, learned: &Learned) {
+    pub(super) fn learn(&mut self, context: &mut Context<'_>, news: &PartnerNews) {
         let is_same = |state: &State, at: &GroupAt| {
             state
                 .groups
                 .get(&at.id)
                 .is_some_and(|group| (group.episode, group.revision) == (at.episode, at.revision))
         };
-        let told: Vec<_> = learned
+        let told: Vec<_> = news
             .told
             .iter()
             .filter(|(at, _)| is_same(self, at))
             .collect();
-        let ended: Vec<_> = learned
+        let ended: Vec<_> = news
             .ended
             .iter()
             .filter(|(at, _)| is_same(self, at))
             .collect();
-        let acknowledged: Vec<_> = learned
+        let acknowledged: Vec<_> = news
             .acknowledged
             .iter()
             .filter(|(at, _)| is_same(self, at))
@@ -150,11 +150,16 @@ impl State {
         for (at, end) in ended {
             self.learn_end(context, &at.id, *end);
         }
-        for (host, order) in &learned.maintenance {
+        for (host, order) in &news.maintenance {
             if self.partner.is_news(host, *order) {
                 self.partner.record(host, *order);
                 self.maintain(context, host, order.until);
             }
+        }
+        for (id, message) in &news.watched {
+            self.update_group(context.policy, id, |group| {
+                watched::insert(&mut group.watched, message)
+            });
         }
     }
 

@@ -5,9 +5,9 @@ use std::time::Duration;
 use super::Context;
 use super::reminder::ACKNOWLEDGED;
 use crate::decision::DecisionKind;
-use crate::learned::{Learned, next_version};
-use crate::names::GroupId;
+use crate::names::{GroupId, TargetName};
 use crate::notification::{Kind, Notification, NotifiedGroup};
+use crate::partner_news::next_version;
 use crate::reaction::{
     Firings, HINT, NewReaction, Reaction, ReactionChange, ReactionSilence, WatchedMessage,
 };
@@ -19,32 +19,32 @@ use crate::time::Timestamp;
 const LONGEST_MUTE: Duration = Duration::from_secs(14 * 24 * 3600);
 
 impl State {
-    /// Applies what the router or its partner has read.
-    pub(super) fn learn_reactions(&mut self, context: &mut Context<'_>, learned: &Learned) {
-        if let Some(targets) = &learned.reaction_targets {
-            self.reaction_targets.clone_from(targets);
-            // Nobody could take these back.
-            self.end_mutes(context, |_, message| !targets.contains(&message.target));
-        }
-        for (id, message) in &learned.watched {
-            self.update_group(context.policy, id, |group| {
-                watched::insert(&mut group.watched, message)
-            });
-        }
-        match &learned.reaction {
-            Some(ReactionChange::Added(new, silences)) => self.add_reaction(context, new, silences),
-            Some(ReactionChange::Removed(message, reaction)) => {
+    /// Applies of which targets the reactions are read.
+    pub(super) fn set_reaction_targets(
+        &mut self,
+        context: &mut Context<'_>,
+        targets: &[TargetName],
+    ) {
+        self.reaction_targets = targets.to_vec();
+        // Nobody could take these back.
+        self.end_mutes(context, |_, message| !targets.contains(&message.target));
+    }
+
+    /// Applies what has happened to a message.
+    pub(super) fn react(&mut self, context: &mut Context<'_>, change: &ReactionChange) {
+        match change {
+            ReactionChange::Added(new, silences) => self.add_reaction(context, new, silences),
+            ReactionChange::Removed(message, reaction) => {
                 self.remove_reaction(context, message, *reaction)
             }
-            Some(ReactionChange::SilencesEnded(message, ended)) => {
+            ReactionChange::SilencesEnded(message, ended) => {
                 self.end_silences(context, message, ended)
             }
-            Some(ReactionChange::Deleted(message)) => {
+            ReactionChange::Deleted(message) => {
                 self.end_mutes(context, |_, watched| watched.id == *message);
                 self.update_message(context, message, |message| message.is_over = true);
             }
-            Some(ReactionChange::Unmuted(group)) => self.end_mutes(context, |id, _| id == group),
-            None => {}
+            ReactionChange::Unmuted(group) => self.end_mutes(context, |id, _| id == group),
         }
     }
 

@@ -27,14 +27,14 @@ impl State {
     }
 
     /// Takes a group out of the table, to be changed and put back with [`State::put_back`].
-    pub(super) fn take_out(&mut self, id: &GroupId) -> Option<Group> {
+    pub(crate) fn take_out(&mut self, id: &GroupId) -> Option<Group> {
         let group = self.groups.remove(id)?;
         self.index.remove(id, &group);
         Some(group)
     }
 
     /// Puts a group back. Of a finished group only the history of its alerts is kept.
-    pub(super) fn put_back(&mut self, policy: &Policy, id: GroupId, mut group: Group) {
+    pub(crate) fn put_back(&mut self, policy: &Policy, id: GroupId, mut group: Group) {
         group.record_muted_ends();
         let unsent = self.unsent_targets(&id, &group, policy);
         let finished = self.index.add(&id, &group, &unsent);

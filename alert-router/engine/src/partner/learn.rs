@@ -6,8 +6,8 @@ use super::report::KnownGroup;
 use super::told::{has_ended, told};
 use super::view::PartnerView;
 use crate::ending::Ending;
-use crate::learned::{Acknowledgement, End, GroupAt, Learned};
 use crate::names::GroupId;
+use crate::partner_news::{Acknowledgement, End, GroupAt, PartnerNews};
 use crate::plan;
 use crate::policy::Policy;
 use crate::reaction::{FiringId, WatchedMessage};
@@ -15,7 +15,7 @@ use crate::state::{Group, State, TrackedAlert, watched};
 use crate::time::Timestamp;
 
 /// What has to change here; `None` if nothing does.
-pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Option<Learned> {
+pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Option<PartnerNews> {
     let at = |id: &GroupId, group: &Group| GroupAt {
         id: id.clone(),
         episode: group.episode,
@@ -27,15 +27,15 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
         .iter()
         .filter(|(host, order)| state.partner.is_news(host, **order));
     let maintenance = orders.map(|(host, order)| (host.clone(), *order)).collect();
-    let mut learned = Learned {
+    let mut news = PartnerNews {
         maintenance,
-        ..Learned::default()
+        ..PartnerNews::default()
     };
-    learned.maintenance.sort_by_key(|(_, order)| order.version);
+    news.maintenance.sort_by_key(|(_, order)| order.version);
     let may_learn = |group: &Group| group.open || !group.watched.is_empty();
     for (id, group) in state.groups.iter().filter(|(_, group)| may_learn(group)) {
         for known in view.groups(id, group) {
-            learned.watched.extend(
+            news.watched.extend(
                 messages(group, known)
                     .into_iter()
                     .map(|found| (id.clone(), found)),
@@ -44,11 +44,9 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
             if !group.open {
                 continue;
             }
-            learned
-                .acknowledged
+            news.acknowledged
                 .extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
-            learned
-                .ended
+            news.ended
                 .extend(end(state, group, known).map(|found| (at(id, group), found)));
         }
     }
@@ -59,15 +57,14 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
     {
         for candidate in plan::candidates(state, policy, target, Timestamp(i64::MAX)) {
             let found = told(view, policy, target, &candidate);
-            learned
-                .told
+            news.told
                 .extend(found.map(|found| (at(candidate.id, candidate.group), found)));
         }
     }
-    if learned == Learned::default() {
+    if news == PartnerNews::default() {
         return None;
     }
-    Some(learned)
+    Some(news)
 }
 
 /// It counts only for alerts that the person has seen.

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::learned::{Acknowledgement, End, MaintenanceOrder};
 use crate::names::{GroupId, TargetName, hash};
 use crate::notification::{Digest, Kind, MainMessage};
+use crate::partner_news::{Acknowledgement, End, MaintenanceOrder};
 use crate::plan;
 use crate::policy::{PartnerRole, Policy, Severity};
 use crate::reaction::{Firings, WatchedMessage};

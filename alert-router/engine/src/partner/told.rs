@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use super::report::{KnownDelivery, KnownGroup};
 use super::view::PartnerView;
-use crate::learned::{Told, What};
 use crate::names::TargetName;
 use crate::notification::{Digest, Kind, MainMessage};
+use crate::partner_news::{Told, What};
 use crate::plan::Candidate;
 use crate::policy::Policy;
 use crate::state::certainty::{Ending, Reason};

@@ -22,7 +22,7 @@ pub(crate) use fallback::pending_or_fallback;
 /// What the worker of a target should do.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
-    /// Send this: write and apply [`crate::Event::Started`], send, then write and apply the
+    /// Send this: write and apply [`crate::event::Event::Started`], send, then write and apply the
     /// outcome.
     Notification(Box<Notification>),
     /// Nothing before this time. Ask again then, or after any event.

@@ -161,7 +161,7 @@ pub struct FiringGroup {
     /// Since when there is no data about its most severe alerts. `line` then says so.
     pub unknown_since: Option<Timestamp>,
     /// How many of its alerts are unknown, or report a silent sender that may have been removed.
-    /// [`crate::Event::Removed`] closes them.
+    /// [`crate::event::Event::Removed`] closes them.
     pub unknown_alerts: usize,
     /// The group under which it is listed: the one that inhibits all its alerts, or says why it is
     /// unknown.

@@ -582,8 +582,9 @@ mod tests {
     use std::cell::Cell;
 
     use super::*;
+    use crate::event::Event;
     use crate::policy::Matcher;
-    use crate::{Alert, DeliveryId, Engine, Event, Policy, Webhook};
+    use crate::{Alert, DeliveryId, Engine, Policy, Webhook};
 
     thread_local! {
         /// How often an alert was tried as the one that inhibits another, or looked up.
@@ -640,7 +641,7 @@ mod tests {
                     delivery: DeliveryId::default(),
                     webhook,
                 };
-                engine.apply(Timestamp::from_secs(60), &event);
+                engine.apply_event(Timestamp::from_secs(60), &event);
             }
         }
         CHAINS.with(Cell::get)

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::learned::MaintenanceOrder;
+use crate::partner_news::MaintenanceOrder;
 
 /// The most orders that are stored.
 const MAX_ORDERS: usize = 256;

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::{ActionLinks, DecisionKind, Event, GroupId, Kind, Policy, Suppression};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{ActionLinks, DecisionKind, GroupId, Kind, Policy, Suppression};
 
 use crate::support::{HOUR, World, critical, discord, hook, policy};
 

@@ -1,7 +1,8 @@
 //! An alert that has ended, or whose end is being confirmed, gets no first message. Nor does a rule
 //! about a target repeat what the router tells by itself.
 
-use gjallarhorn_engine::{Alert, Engine, Event, InhibitRule, Matcher, Policy, Scrape};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Alert, Engine, InhibitRule, Matcher, Policy, Scrape};
 
 use crate::support::{over, policy};
 use crate::unknown::{House, named};
@@ -38,7 +39,7 @@ fn house() -> House {
 fn answer(house: &mut House, answer: Scrape) -> &mut House {
     let questions = house.world.engine.scrape_questions().into_iter();
     let answers: Vec<_> = questions.map(|asked| (asked, answer)).collect();
-    house.store(Engine::scraped(&answers))
+    house.store(Engine::event_for_scrapes(&answers))
 }
 
 /// The cause is over, and Alertmanager has just reported the end of what it explained.
@@ -51,7 +52,7 @@ fn after_the_cause(severity: &str) -> House {
     let questions = house.world.engine.scrape_questions().into_iter();
     let of_cause = questions.filter(|asked| !format!("{asked:?}").contains("TargetDown"));
     let answers: Vec<_> = of_cause.map(|asked| (asked, Scrape::NoTarget)).collect();
-    house.store(Engine::scraped(&answers)).run(1, &[]);
+    house.store(Engine::event_for_scrapes(&answers)).run(1, &[]);
     assert!(house.marks().ends_with('✅'));
     house
 }

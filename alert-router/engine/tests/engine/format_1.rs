@@ -1,10 +1,12 @@
 //! A checkpoint and an event that the release d73b1ff wrote. The sender `quiet` has been silent for
 //! days, its alert `Forgotten` was put away, the warning `Warm` fires, and the target `stalled` has
 //! not answered.
+#![expect(deprecated, reason = "only the released types read this format")]
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    DeliveryId, Engine, Event, Format1Event, Kind, Limits, Next, Outcome, Policy, Target,
-    TargetName, Timestamp, parse,
+    DeliveryId, Engine, Format1Event, Kind, Limits, Next, Outcome, Policy, Target, TargetName,
+    Timestamp, parse,
 };
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -49,8 +51,8 @@ fn sent(engine: &mut Engine, target: &str) -> Vec<(Kind, String)> {
             engine.draft(&notification).discord().content,
         ));
         let attempt = notification.attempt.clone();
-        engine.apply(at, &Event::Started { notification });
-        engine.apply(
+        engine.apply_event(at, &Event::Started { notification });
+        engine.apply_event(
             at,
             &Event::Answered {
                 attempt,
@@ -69,7 +71,7 @@ fn what_was_not_sent_is_sent_and_an_alert_that_was_put_away_is_not_called_over()
     let mut engine = restored();
     assert_eq!(sent(&mut engine, "preview"), []);
     let attempt = engine.in_flight().pop().unwrap();
-    engine.apply(NOW, &Event::Interrupted { attempt });
+    engine.apply_event(NOW, &Event::Interrupted { attempt });
     let sent = sent(&mut engine, "stalled");
     for text in ["no word from quiet", "Warm", "Forgotten"] {
         assert!(
@@ -87,7 +89,7 @@ fn the_alert_about_a_silent_sender_ends_with_its_next_webhook() {
     engine.apply_format_1(NOW, &Format1Event::read(silent).unwrap());
     for (sender, firing) in [("quiet", 3), ("other", 2)] {
         assert_eq!(engine.firing_groups().len(), firing);
-        engine.apply(NOW, &received(sender, "Watchdog", "firing"));
+        engine.apply_event(NOW, &received(sender, "Watchdog", "firing"));
     }
     assert_eq!(engine.firing_groups().len(), 1);
 }

@@ -1,6 +1,7 @@
 //! Alertmanager's API no longer lists an alert whose end it never reported.
 
-use gjallarhorn_engine::{AlertKey, DecisionKind, Event, Kind, Webhook};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{AlertKey, DecisionKind, Kind, Webhook};
 
 use crate::support::{HOUR, World, critical, discord, hook, policy, warning};
 

@@ -1,9 +1,10 @@
 //! An alert that another one explains is not announced by itself: the message of the other one
 //! lists it.
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Event, InhibitRule, Kind, Matcher, Next, Notification, Policy, Route,
-    TargetName, Timestamp,
+    Alert, DecisionKind, InhibitRule, Kind, Matcher, Next, Notification, Policy, Route, TargetName,
+    Timestamp,
 };
 
 use crate::support::{HOUR, MINUTE, World, discord, hook, labels, mail, over, policy};

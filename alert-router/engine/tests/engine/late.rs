@@ -128,7 +128,9 @@ fn what_still_fires_is_never_given_up() {
     world.receive(hook("a", &[critical("tank")]));
     for _ in 0..30 {
         fails(&mut world, "Discord 503");
-        world.wait(HOUR).apply(&gjallarhorn_engine::Event::Clock);
+        world
+            .wait(HOUR)
+            .apply(&gjallarhorn_engine::event::Event::Clock);
     }
     assert_eq!(world.decided(DecisionKind::DeadLetter), 0);
     let notification = world.deliver_next(&discord());

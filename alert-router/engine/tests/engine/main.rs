@@ -7,6 +7,7 @@
 
 mod acknowledge;
 mod commands;
+mod compat;
 mod drop;
 mod ended;
 mod evidence;

@@ -3,9 +3,10 @@
 
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Digest, Event, InhibitRule, Kind, Matcher, Next, Outcome, Policy,
-    QuietHours, Timestamp,
+    Alert, DecisionKind, Digest, InhibitRule, Kind, Matcher, Next, Outcome, Policy, QuietHours,
+    Timestamp,
 };
 
 use crate::support::{

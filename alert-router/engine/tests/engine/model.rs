@@ -25,8 +25,9 @@ mod sender;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    AlertKey, Decision, DecisionKind, DeliveryId, Event, GroupId, InhibitRule, Kind, Matcher, Next,
+    AlertKey, Decision, DecisionKind, DeliveryId, GroupId, InhibitRule, Kind, Matcher, Next,
     Notification, Outcome, Policy, QuietHours, Severity, Suppression, TargetName, Timestamp,
 };
 use proptest::prelude::*;
@@ -147,7 +148,7 @@ impl Model {
             named: BTreeSet::new(),
             deliveries: 0,
         };
-        let configured = model.journal.engine.configured();
+        let configured = model.journal.engine.event_for_policy();
         model.apply(&configured);
         model.now = START;
         model

@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, Engine, Event, Identity, Labels, Matcher, Scrape, Suppression, Timestamp, Webhook,
+    Alert, Engine, Identity, Labels, Matcher, Scrape, Suppression, Timestamp, Webhook,
 };
 
 use crate::public::all_groups;
@@ -97,7 +98,7 @@ impl House {
             .into_iter()
             .map(|asked| (asked, answer))
             .collect();
-        self.store(Engine::scraped(&answers))
+        self.store(Engine::event_for_scrapes(&answers))
     }
 
     fn next_pod(&self, alerts: &[Alert], turn: usize) -> Vec<Alert> {

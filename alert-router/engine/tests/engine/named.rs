@@ -1,9 +1,10 @@
 //! A new thing that fails is named in the first line of a new message, whatever else is open in its
 //! group.
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, Digest, Engine, Event, Importance, Kind, Next, Notification, Outcome, Policy,
-    QuietHours, Severity, TargetName,
+    Alert, Digest, Engine, Importance, Kind, Next, Notification, Outcome, Policy, QuietHours,
+    Severity, TargetName,
 };
 
 use crate::fallback::mail_after_discord;

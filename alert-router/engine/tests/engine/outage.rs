@@ -4,7 +4,8 @@
 use gjallarhorn_engine::ChainBreak::{
     self, AlertmanagerDown, NoRules, NotForwarded, PrometheusDown,
 };
-use gjallarhorn_engine::{Alert, DeliveryId, Event, Policy};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Alert, DeliveryId, Policy};
 
 use crate::silence::{after_setup, other_watchdog, our_watchdog, pass, restart};
 use crate::support::*;
@@ -31,10 +32,10 @@ impl House {
     fn finds(&mut self, minutes: u64, found: Option<ChainBreak>) -> &mut Self {
         for _ in 0..2 * minutes {
             self.lines.extend(pass(&mut self.world, 30));
-            if let Some(event) = self
-                .world
-                .engine
-                .probed("am", found, self.has_other_watchdog)
+            if let Some(event) =
+                self.world
+                    .engine
+                    .event_for_probe("am", found, self.has_other_watchdog)
             {
                 self.world.apply(&event);
             }
@@ -111,7 +112,7 @@ fn each_break_rings_once_within_ten_minutes_with_its_name_and_its_end_too() {
             house.has_rung_once(words);
             house.finds(60, Some(cause)).has_rung_once(words);
             assert_eq!(
-                house.world.engine.probed("am", Some(cause), false),
+                house.world.engine.event_for_probe("am", Some(cause), false),
                 None,
                 "the journal grows"
             );
@@ -205,7 +206,10 @@ fn the_watchdog_of_a_cluster_does_not_hide_a_break_of_the_monitoring_host() {
         delivery: DeliveryId::default(),
         webhook,
     });
-    let event = house.world.engine.probed("am", Some(NoRules), false);
+    let event = house
+        .world
+        .engine
+        .event_for_probe("am", Some(NoRules), false);
     let event = format!("{event:?}");
     assert!(
         event.contains("\"am\"") && !event.contains("cluster"),

@@ -1,6 +1,7 @@
 //! What the router itself has to say, and checkpoints that are none.
 
-use gjallarhorn_engine::{DecisionKind, DeliveryId, Engine, Event, Kind};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{DecisionKind, DeliveryId, Engine, Kind};
 
 use crate::support::*;
 

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, Reaction,
+    Alert, Engine, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, Reaction,
     TargetName, Timestamp,
 };
 use proptest::prelude::*;
@@ -166,7 +167,7 @@ impl Pair {
             .map(|_| Event::Clock);
         for event in world
             .engine
-            .learn(view)
+            .event_for_partner(view)
             .into_iter()
             .chain(verdict)
             .chain(clock)
@@ -323,7 +324,7 @@ fn a_healthy_pair_sends_what_one_router_would() {
         standby.world.engine.next(&discord(), standby.world.now),
         Next::Idle
     );
-    assert_eq!(standby.world.engine.learn(&standby.view), None);
+    assert_eq!(standby.world.engine.event_for_partner(&standby.view), None);
 }
 
 #[test]
@@ -707,7 +708,7 @@ fn the_standby_knows_the_messages_of_the_primary_and_their_reactions() {
         [Reaction::Silence].into()
     );
     assert_eq!(reactions::muted(&standby.world).len(), 1);
-    assert_eq!(standby.world.engine.learn(&standby.view), None);
+    assert_eq!(standby.world.engine.event_for_partner(&standby.view), None);
     pair.routers[PRIMARY].runs = false;
     let standby = &mut pair.run(60).routers[STANDBY].world;
     standby
@@ -952,7 +953,7 @@ proptest! {
             prop_assert!(last.line.starts_with('✅'), "{last:?} in {:#?}", pair.sent);
         }
         for Router { world, view, .. } in &pair.routers {
-            prop_assert_eq!(world.engine.learn(view), None);
+            prop_assert_eq!(world.engine.event_for_partner(view), None);
             prop_assert_eq!(world.engine.next(&mail(), world.now), Next::Idle);
         }
     }

@@ -1,12 +1,18 @@
 //! A reaction mutes what its message showed, and nothing else.
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{Alert, Engine, Kind, OpenMessage, Reaction, ReactionChange};
 use serde_json::json;
 
 use crate::support::*;
 
 pub(crate) fn turn_on(world: &mut World) {
-    world.apply(&world.engine.read_reactions(vec![discord()]).unwrap());
+    world.apply(
+        &world
+            .engine
+            .event_for_reaction_targets(vec![discord()])
+            .unwrap(),
+    );
 }
 
 /// A world in which the message `m1` shows these alerts.
@@ -35,7 +41,9 @@ pub(crate) fn react(
     last_read: Option<&OpenMessage>,
 ) {
     let new = message(world, id).new_reaction(reaction, last_read);
-    world.apply(&Engine::reacted(ReactionChange::Added(new, Vec::new())));
+    world.apply(&Event::Reacted {
+        change: ReactionChange::Added(new, Vec::new()),
+    });
 }
 
 /// Why each entry of the list of what is muted is on it.
@@ -71,7 +79,9 @@ fn a_reaction_to_a_reminder_pauses_the_next_until_it_is_taken_back() {
             "{text}"
         );
         let new = message(&world, "m2").new_reaction(reaction, None);
-        world.apply(&Engine::reacted(ReactionChange::Added(new, Vec::new())));
+        world.apply(&Event::Reacted {
+            change: ReactionChange::Added(new, Vec::new()),
+        });
         world.engine = Engine::restore(policy(), &world.engine.checkpoint()).unwrap();
         assert!(
             message(&world, "m2")
@@ -80,10 +90,9 @@ fn a_reaction_to_a_reminder_pauses_the_next_until_it_is_taken_back() {
                 .starts_with(words)
         );
         assert!(!reminds(&mut world, &tank));
-        world.apply(&Engine::reacted(ReactionChange::Removed(
-            "m2".into(),
-            reaction,
-        )));
+        world.apply(&Event::Reacted {
+            change: ReactionChange::Removed("m2".into(), reaction),
+        });
         assert!(reminds(&mut world, &tank));
     }
 }
@@ -230,8 +239,10 @@ fn the_page_and_the_configuration_end_a_mute() {
         react(&mut world, "m1", Reaction::Silence, None);
         let group = world.engine.firing_groups().remove(0).id;
         world.apply(&match is_page {
-            true => Engine::reacted(ReactionChange::Unmuted(group)),
-            false => world.engine.read_reactions(Vec::new()).unwrap(),
+            true => Event::Reacted {
+                change: ReactionChange::Unmuted(group),
+            },
+            false => world.engine.event_for_reaction_targets(Vec::new()).unwrap(),
         });
         assert!(reminds(&mut world, &tank));
     }
@@ -246,16 +257,14 @@ fn a_silence_of_the_last_release_is_ended_and_its_day_stays_quiet() {
     let until = world.now.0 + 24 * 3_600_000;
     let silence = json!({"labels": tank[0].labels, "until": until, "firing": firing});
     let silences = vec![serde_json::from_value(silence).unwrap()];
-    world.apply(&Engine::reacted(ReactionChange::Added(
-        new,
-        silences.clone(),
-    )));
+    world.apply(&Event::Reacted {
+        change: ReactionChange::Added(new, silences.clone()),
+    });
     let spent = world.engine.spent_silences(&discord(), world.now);
     assert_eq!(spent, Some(("m1".to_owned(), silences.clone())));
-    world.apply(&Engine::reacted(ReactionChange::SilencesEnded(
-        "m1".into(),
-        silences,
-    )));
+    world.apply(&Event::Reacted {
+        change: ReactionChange::SilencesEnded("m1".into(), silences),
+    });
     assert_eq!(world.engine.spent_silences(&discord(), world.now), None);
     assert_eq!((0..10).position(|_| reminds(&mut world, &tank)), Some(5));
 }
@@ -268,7 +277,7 @@ fn the_main_message_and_the_reminders_of_a_day_are_read_while_reactions_are_on()
     let mut ids: Vec<String> = open(&world).into_iter().map(|message| message.id).collect();
     ids.sort();
     assert_eq!(ids, ["m1", "m10", "m11", "m12", "m7", "m8", "m9"]);
-    world.apply(&world.engine.read_reactions(Vec::new()).unwrap());
+    world.apply(&world.engine.event_for_reaction_targets(Vec::new()).unwrap());
     assert_eq!(open(&world), []);
 }
 

@@ -1,7 +1,8 @@
 //! The same alert once more: late copies of a second Alertmanager, flapping, a start that moves, no
 //! news for days.
 
-use gjallarhorn_engine::{DecisionKind, Event, Kind};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{DecisionKind, Kind};
 
 use crate::support::*;
 

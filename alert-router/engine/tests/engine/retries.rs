@@ -1,6 +1,7 @@
 //! Failure: how long who waits, who goes first, what ends a try for good.
 
-use gjallarhorn_engine::{DecisionKind, Event, Kind, Next, Outcome};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{DecisionKind, Kind, Next, Outcome};
 
 use crate::support::*;
 

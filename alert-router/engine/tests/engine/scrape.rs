@@ -1,7 +1,8 @@
 //! Another project's alert ends with ✅ only if its scrape target is up, and a replica that never
 //! knew an alert says nothing about it.
 
-use gjallarhorn_engine::{Alert, Engine, Event, Scrape, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Alert, Engine, Scrape, Timestamp};
 
 use crate::support::*;
 use crate::unknown::{House, ago, seen, suspended};
@@ -27,7 +28,7 @@ impl House {
     }
 
     pub(crate) fn ask_prometheus(&mut self, is_asked: bool) -> &mut Self {
-        self.store(self.world.engine.ask_prometheus(is_asked))
+        self.store(self.world.engine.event_for_prometheus(is_asked))
     }
 
     fn scrape(&mut self, answer: Scrape) -> &mut Self {
@@ -39,7 +40,7 @@ impl House {
             .map(|asked| (asked, answer))
             .collect();
         assert_eq!(answers.len(), 1);
-        self.store(Engine::scraped(&answers))
+        self.store(Engine::event_for_scrapes(&answers))
     }
 }
 

@@ -4,9 +4,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    ActionLinks, Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, Policy,
-    TargetName, Timestamp,
+    ActionLinks, Alert, Engine, Kind, Next, Outcome, Partner, PartnerRole, Policy, TargetName,
+    Timestamp,
 };
 
 use crate::support::*;

@@ -4,9 +4,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, Capabilities, Decision, DecisionKind, DeliveryId, DiscordMessage, Engine, Event, Kind,
-    Labels, MailMessage, Mentions, Next, Notification, Outcome, Policy, Severity, Status, Target,
+    Alert, Capabilities, Decision, DecisionKind, DeliveryId, DiscordMessage, Engine, Kind, Labels,
+    MailMessage, Mentions, Next, Notification, Outcome, Policy, Severity, Status, Target,
     TargetName, Timestamp, Webhook,
 };
 use proptest::test_runner::Config as ProptestConfig;
@@ -116,12 +117,13 @@ impl World {
 
     /// The router starts, or its configuration was loaded again.
     pub(crate) fn configure(&mut self) -> &mut Self {
-        self.apply(&self.engine.configured());
+        self.apply(&self.engine.event_for_policy());
         self
     }
 
     pub(crate) fn apply(&mut self, event: &Event) {
-        self.decisions.extend(self.engine.apply(self.now, event));
+        self.decisions
+            .extend(self.engine.apply_event(self.now, event));
     }
 
     pub(crate) fn receive(&mut self, mut webhook: Webhook) -> &mut Self {

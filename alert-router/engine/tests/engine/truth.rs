@@ -1,6 +1,7 @@
 //! What webhooks mean: duplicates, absence, cut-off lists, late words of redundant senders.
 
-use gjallarhorn_engine::{DecisionKind, Event, Kind, Status, Webhook};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{DecisionKind, Kind, Status, Webhook};
 
 use crate::support::*;
 
@@ -135,7 +136,7 @@ fn the_late_word_of_a_redundant_sender_does_not_ring_unless_it_stays() {
             fresh
         };
         for notification in world.engine.in_flight() {
-            world.apply(&gjallarhorn_engine::Event::Interrupted {
+            world.apply(&gjallarhorn_engine::event::Event::Interrupted {
                 attempt: notification,
             });
         }

@@ -1,8 +1,9 @@
 //! The third state: an alert without fresh data is neither over nor news.
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Engine, Event, Importance, InhibitRule, Kind, Matcher, Next, Policy,
-    Status, TargetName, Timestamp,
+    Alert, DecisionKind, Engine, Importance, InhibitRule, Kind, Matcher, Next, Policy, Status,
+    TargetName, Timestamp,
 };
 
 use crate::support::*;

@@ -15,13 +15,16 @@ use super::source::RuleFile;
 use crate::api::prometheus::query;
 use crate::api::prometheus_pages::{Answer, Group, Rules};
 use crate::api::{Api, command_limits};
-use crate::config::Config;
+use crate::config::file::Config;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::verbs::connect_prometheus as connect;
 
 /// The Prometheus at this URL, with the password that the configuration has for it.
 ///
 /// # Errors
 /// The URL is invalid, or a secret cannot be read.
-pub fn connect(url: &str, config: &Config) -> Result<Api> {
+pub(crate) fn api_at(url: &str, config: &Config) -> Result<Api> {
     Api::connect(url, &config.prometheus_access, command_limits())
 }
 

@@ -9,12 +9,15 @@ use gjallarhorn_rules::settings::{Case, Scope, Setting, Settings, names_host};
 use super::catalogue::catalogue;
 use super::folder::{FOLDER, differences};
 use super::list::applies_to;
-use super::prometheus::{Difference, Known, Loaded, Named, connect};
+use super::prometheus::{Difference, Known, Loaded, Named, api_at};
 use super::remark::{Remark, Verdict};
 use super::source::Source;
 use super::unwatched;
 use crate::api::Api;
-use crate::config::Config;
+use crate::config::file::Config;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::verbs::all;
 
 const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 
@@ -23,7 +26,11 @@ const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 ///
 /// # Errors
 /// The program was built with damaged files.
-pub async fn all(source: &Source, url: Option<&String>, config: &Config) -> Result<Vec<Remark>> {
+pub(crate) async fn remarks(
+    source: &Source,
+    url: Option<&String>,
+    config: &Config,
+) -> Result<Vec<Remark>> {
     let (api, loaded) = match ask(url, config).await {
         Ok(both) => both,
         Err(error) => return on_disk(source, &format!("{error:#}")).await,
@@ -66,7 +73,7 @@ async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Ve
 }
 
 async fn ask(url: Option<&String>, config: &Config) -> Result<(Api, Loaded)> {
-    let api = connect(
+    let api = api_at(
         url.context("its URL is unknown. Set `prometheus`, or use --prometheus")?,
         config,
     )?;

@@ -7,9 +7,13 @@
 use gjallarhorn_service::config::parse;
 use gjallarhorn_setup::yaml;
 
-use super::{Config, deprecated};
+use super::deprecated;
+use super::file::Config;
 use crate::names::DEFAULT_SENDER;
 use crate::targets::setup::scalar;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::config::{edit, without_own_sections};
 
 /// The sections that can be changed, in the order in which they are appended.
 fn sections() -> impl Iterator<Item = &'static str> {
@@ -27,6 +31,7 @@ fn sections() -> impl Iterator<Item = &'static str> {
         .chain(Config::KINDS.iter().copied())
         .chain(["heartbeat"])
         .chain(SHARED)
+        .chain(["reactions", "weekly_report"])
 }
 
 /// The sections of which `setup` writes one key, and a person the others.
@@ -51,8 +56,7 @@ pub struct Left {
 }
 
 /// Changes `text`, which contains the configuration `old`, so that it contains `new`.
-#[must_use]
-pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
+pub(crate) fn change(text: &str, old: &Config, new: &Config) -> Edited {
     let mut edited = Edited {
         text: text.to_owned(),
         left: Vec::new(),
@@ -91,8 +95,7 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
 }
 
 /// `old` without the sections whose text in `text` is still the one that [`section`] writes.
-#[must_use]
-pub fn without_own_sections(text: &str, old: &Config) -> Config {
+pub(crate) fn without_sections_of_setup(text: &str, old: &Config) -> Config {
     let mut config = old.clone();
     for name in sections() {
         if yaml::section(text, name).is_some_and(|place| is_own(&text[place], &section(old, name)))
@@ -125,6 +128,8 @@ fn copy(from: &Config, to: &mut Config, name: &str) {
         "state_dir" => to.state_dir.clone_from(&from.state_dir),
         "endpoint" => to.endpoint.clone_from(&from.endpoint),
         "heartbeat" => to.heartbeat.clone_from(&from.heartbeat),
+        "reactions" => to.reactions = from.reactions,
+        "weekly_report" => to.weekly_report.clone_from(&from.weekly_report),
         _ => to.copy_kind(from, name),
     }
 }
@@ -202,6 +207,10 @@ fn section(config: &Config, name: &str) -> String {
                     scalar(&heartbeat.url_file.to_string())
                 )
             }),
+        "reactions" if config.reactions => "reactions: true\n".to_owned(),
+        "weekly_report" if !config.weekly_report.is_empty() => {
+            format!("weekly_report: [{}]\n", list(&config.weekly_report))
+        }
         _ => config
             .kind_text(name)
             .map(|text| format!("{name}:\n{text}"))
@@ -253,30 +262,33 @@ mod tests {
                     alertmanager_access: {basic_auth: {username: a, password_file: /t}}\n\
                     timing: {watchdog_after: 90s}\nsenders: {alertmanager: {expect_rules: true}}\n";
         let new = read(text);
-        let edited = edit("", &Config::default(), &new);
+        let edited = change("", &Config::default(), &new);
         assert_eq!(read(&edited.text), new, "{}", edited.text);
         assert_eq!(edited.left, []);
-        assert_eq!(without_own_sections(&edited.text, &new), Config::default());
+        assert_eq!(
+            without_sections_of_setup(&edited.text, &new),
+            Config::default()
+        );
     }
 
     #[test]
     fn what_a_person_wrote_stays() {
         let text = format!("# mine\npreview: true # yes\n\n{OWN}\n# the end");
         let (old, new) = with_token(&text);
-        let edited = edit(&text, &old, &new);
+        let edited = change(&text, &old, &new);
         assert_eq!(
             edited.text,
             format!("{text}\nendpoint:\n  bearer_token_files: [/etc/gjallarhorn/token]\n")
         );
         assert_eq!(
-            edit(&edited.text, &new, &new).text,
+            change(&edited.text, &new, &new).text,
             edited.text,
             "a second time changes nothing"
         );
-        let undone = edit(
+        let undone = change(
             &edited.text,
             &new,
-            &without_own_sections(&edited.text, &new),
+            &without_sections_of_setup(&edited.text, &new),
         );
         assert_eq!(
             (undone.text, undone.left),
@@ -296,7 +308,7 @@ mod tests {
             "\"endpoint\":\n  max_body: 1MiB\n",
         ] {
             let (old, new) = with_token(text);
-            let edited = edit(text, &old, &new);
+            let edited = change(text, &old, &new);
             assert_eq!(edited.text, text);
             assert_eq!(edited.left.len(), 1, "{text}");
             assert_eq!(
@@ -328,7 +340,7 @@ mod tests {
             let (old, mut new) = (read(text), read(text));
             new.timing.watchdog_after = read("timing: {watchdog_after: 5m}").timing.watchdog_after;
             assert_eq!(
-                edit(text, &old, &new),
+                change(text, &old, &new),
                 Edited {
                     text: wanted.into(),
                     left: Vec::new()
@@ -345,7 +357,7 @@ mod tests {
         new.discord
             .values_mut()
             .for_each(|one| one.webhook_url_file = SecretFile::new("/other"));
-        let edited = edit(&text, &old, &new);
+        let edited = change(&text, &old, &new);
         assert_eq!(
             edited.text,
             text.replace("/etc/gjallarhorn/discord-url", "/other")

@@ -7,14 +7,14 @@ use std::path::Path;
 
 use gjallarhorn_service::config::{load, parse};
 
+use super::file::Config;
 use super::*;
 
 /// Everything wrong with a file, as `serve` would print it.
 fn complaints(path: &Path) -> String {
-    match load::<File>(path).map(File::split) {
+    match load::<Config>(path) {
         Err(error) => error.to_string(),
-        Ok((config, newer)) => [check(&config, false), check_newer(&config, &newer)]
-            .concat()
+        Ok(config) => super::complaints(&config, false)
             .iter()
             .map(ToString::to_string)
             .collect::<Vec<_>>()
@@ -30,9 +30,9 @@ fn room() -> &'static Path {
 fn an_empty_file_is_a_router_that_shows_everything_here() {
     let config: Config = parse("empty", "").expect("an empty file is good");
     assert_eq!(config, Config::default());
-    assert_eq!(check(&config, false), []);
+    assert_eq!(super::complaints(&config, false), []);
     assert_eq!(
-        policy(&config, gjallarhorn_engine::Zone::default())
+        for_engine(&config, gjallarhorn_engine::Zone::default())
             .expect("a policy")
             .targets
             .len(),
@@ -43,7 +43,7 @@ fn an_empty_file_is_a_router_that_shows_everything_here() {
 #[test]
 fn the_example_sets_everything_and_is_good() {
     let config: Config = load(&room().join("router.example.yaml")).expect("reads");
-    assert_eq!(check(&config, false), []);
+    assert_eq!(super::complaints(&config, false), []);
     assert!(!config.discord.is_empty() && config.mail.is_some() && config.heartbeat.is_some());
 }
 

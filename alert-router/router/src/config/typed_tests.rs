@@ -1,14 +1,16 @@
 //! The configuration as people type it.
 
+use gjallarhorn_engine::Zone;
 use gjallarhorn_service::config::parse;
 
+use super::file::Config;
 use super::*;
 
 const MAIL: &str = "mail: {from: a@example.org, server:";
 
 fn read(text: &str) -> Config {
     let config = parse("router.yaml", text).unwrap_or_else(|error| panic!("{text}: {error}"));
-    assert_eq!(check(&config, false), [], "{text}");
+    assert_eq!(super::complaints(&config, false), [], "{text}");
     config
 }
 
@@ -87,7 +89,7 @@ fn every_form_of_matchers_drops_the_same_alerts() {
         "match: [severity: info, 'node=~pi-[0-9]{1,2}']",
         "match: {severity: info}, match_re: {node: 'pi-\\d+'}",
     ] {
-        let policy = policy(
+        let policy = for_engine(
             &read(&format!("routes: {{routes: [{{{matchers}, drop: yes}}]}}")),
             Zone::default(),
         )

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::Event;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::http::{Answer, Head, Route};
 use serde::Deserialize as _;

@@ -11,7 +11,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use gjallarhorn_engine::{DeliveryId, Event, Limits, Timestamp, Webhook, parse};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{DeliveryId, Limits, Timestamp, Webhook, parse};
 use gjallarhorn_service::http::{Answer, Bytes, Head, HeaderValue, Request, Route, header};
 use serde_json::json;
 use tokio::time::Instant;
@@ -23,6 +24,9 @@ use crate::shared::Shared;
 
 pub use crate::auth::{self, unauthorized};
 pub use crate::names::DEFAULT_SENDER;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::events::event;
 
 /// The path; a sender's name may follow.
 pub const PATH: &str = "/v1/alertmanager";
@@ -101,7 +105,7 @@ impl WebhookEndpoint {
             return unknown_sender();
         };
         let delivery = self.ids.next(self.shared.clock.now());
-        let event = event(&sender, &delivery, &request.body, &self.limits);
+        let event = event_of(&sender, &delivery, &request.body, &self.limits);
         match &event {
             Event::Received { webhook, .. } => {
                 self.shared.arrivals.accepted(&sender, webhook, began)
@@ -121,7 +125,7 @@ impl WebhookEndpoint {
     /// Stores a webhook that the router has made itself, and gives it an id.
     pub async fn accept(&self, sender: &str, body: Bytes) -> (WebhookResult, DeliveryId) {
         let delivery = self.ids.next(self.shared.clock.now());
-        let event = event(sender, &delivery, &body, &self.limits);
+        let event = event_of(sender, &delivery, &body, &self.limits);
         (self.store(event, body).await, delivery)
     }
 
@@ -185,8 +189,7 @@ pub fn sender_of(path: &str) -> Option<String> {
 }
 
 /// The event of a body: a webhook, or bytes that cannot be parsed.
-#[must_use]
-pub fn event(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
+pub(crate) fn event_of(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
     let (source, delivery) = (source.to_owned(), delivery.clone());
     match parse(body, limits) {
         Ok(webhook) => Event::Received {

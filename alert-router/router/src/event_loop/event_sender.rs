@@ -1,27 +1,27 @@
 //! Submits events to the event loop, and waits until they are persisted.
 
 use bytes::Bytes;
-use gjallarhorn_engine::Event;
+use gjallarhorn_engine::event::Event;
 use tokio::sync::{mpsc, oneshot};
 
 use crate::journal::Entry;
 
 /// An event in the queue, and who waits for it.
 #[derive(Debug)]
-pub struct QueuedEvent {
+pub(super) struct Queued {
     /// The event.
-    pub event: Event,
+    pub(super) event: Event,
     /// The webhook's body, to be stored with it.
-    pub raw: Option<Bytes>,
+    pub(super) raw: Option<Bytes>,
     /// Further rows of the same commit.
-    pub extra: Vec<Entry>,
+    pub(super) extra: Vec<Entry>,
     reply: Option<oneshot::Sender<Stored>>,
 }
 
-impl QueuedEvent {
+impl Queued {
     /// An event nobody waits for.
     pub(super) fn of(event: Event) -> Self {
-        QueuedEvent {
+        Queued {
             event,
             raw: None,
             extra: Vec::new(),
@@ -31,9 +31,9 @@ impl QueuedEvent {
 
     /// The same with the body it was parsed from.
     pub(super) fn with_bytes(event: Event, raw: Bytes) -> Self {
-        QueuedEvent {
+        Queued {
             raw: Some(raw),
-            ..QueuedEvent::of(event)
+            ..Queued::of(event)
         }
     }
 
@@ -70,12 +70,12 @@ pub enum SubmitError {
 /// Submits events to the event loop; cheap to clone.
 #[derive(Clone, Debug)]
 pub struct EventSender {
-    queue: mpsc::Sender<QueuedEvent>,
+    queue: mpsc::Sender<Queued>,
 }
 
 impl EventSender {
     /// A sender for this queue.
-    pub(super) fn new(queue: mpsc::Sender<QueuedEvent>) -> Self {
+    pub(super) fn new(queue: mpsc::Sender<Queued>) -> Self {
         EventSender { queue }
     }
 
@@ -85,12 +85,12 @@ impl EventSender {
     /// [`SubmitError`] if it was not accepted.
     pub async fn submit_webhook(
         &self,
-        event: Event,
+        event: impl Into<Event>,
         raw: Option<Bytes>,
     ) -> Result<Stored, SubmitError> {
         let (reply, stored) = oneshot::channel();
-        let queued = QueuedEvent {
-            event,
+        let queued = Queued {
+            event: event.into(),
             raw,
             extra: Vec::new(),
             reply: Some(reply),
@@ -107,10 +107,14 @@ impl EventSender {
     ///
     /// # Errors
     /// [`SubmitError::ShuttingDown`].
-    pub async fn submit(&self, event: Event, extra: Vec<Entry>) -> Result<Stored, SubmitError> {
+    pub async fn submit(
+        &self,
+        event: impl Into<Event>,
+        extra: Vec<Entry>,
+    ) -> Result<Stored, SubmitError> {
         let (reply, stored) = oneshot::channel();
-        let queued = QueuedEvent {
-            event,
+        let queued = Queued {
+            event: event.into(),
             raw: None,
             extra,
             reply: Some(reply),
@@ -126,9 +130,9 @@ impl EventSender {
     ///
     /// # Errors
     /// [`SubmitError::ShuttingDown`].
-    pub fn submit_blocking(&self, event: Event) -> Result<(), SubmitError> {
+    pub fn submit_blocking(&self, event: impl Into<Event>) -> Result<(), SubmitError> {
         self.queue
-            .blocking_send(QueuedEvent::of(event))
+            .blocking_send(Queued::of(event.into()))
             .map_err(|_| SubmitError::ShuttingDown)
     }
 }

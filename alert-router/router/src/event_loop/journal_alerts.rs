@@ -4,10 +4,11 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use gjallarhorn_engine::{AlertKey, DeliveryId, Engine, Event, Labels, Limits, Timestamp, parse};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{AlertKey, DeliveryId, Engine, Labels, Limits, Timestamp, parse};
 use serde_json::json;
 
-use super::event_sender::QueuedEvent;
+use super::event_sender::Queued;
 use crate::journal::{JournalError, Loss};
 use crate::time::rfc3339;
 
@@ -26,7 +27,7 @@ struct Texts {
 }
 
 /// The journal, or a part of it, was missing or damaged when it was opened.
-pub(super) fn lost(now: Timestamp, lost: &Loss) -> QueuedEvent {
+pub(super) fn lost(now: Timestamp, lost: &Loss) -> Queued {
     let texts = match lost {
         Loss::Corrupt(_) => Texts {
             alert: "RouterJournalCorrupt",
@@ -66,7 +67,7 @@ const NOT_OPENED: &str = "RouterJournalNotOpened";
 
 /// The journal could not be opened at the start. A slow disk is no reason for an alert: a migration
 /// may take minutes.
-pub(super) fn not_opened(now: Timestamp, error: &JournalError) -> Option<QueuedEvent> {
+pub(super) fn not_opened(now: Timestamp, error: &JournalError) -> Option<Queued> {
     let texts = Texts {
         alert: NOT_OPENED,
         summary: "alert router: cannot open its journal, alerts may be missing here. Read the router's log",
@@ -82,7 +83,7 @@ pub(super) fn opened(engine: &Engine) -> Option<Event> {
 }
 
 /// The journal was deleted while the router was running.
-pub(super) fn deleted(now: Timestamp) -> QueuedEvent {
+pub(super) fn deleted(now: Timestamp) -> Queued {
     let texts = Texts {
         alert: "RouterJournalDeleted",
         summary: "alert router: its journal was deleted while it was running. Find out what deletes it",
@@ -110,7 +111,7 @@ fn end(engine: &Engine, is_over: impl Fn(&AlertKey) -> bool) -> Option<Event> {
     })
 }
 
-fn alert(now: Timestamp, texts: &Texts) -> QueuedEvent {
+fn alert(now: Timestamp, texts: &Texts) -> Queued {
     let Texts {
         alert,
         summary,
@@ -133,7 +134,7 @@ fn alert(now: Timestamp, texts: &Texts) -> QueuedEvent {
     event(now, body.to_string().into())
 }
 
-fn event(now: Timestamp, raw: Bytes) -> QueuedEvent {
+fn event(now: Timestamp, raw: Bytes) -> Queued {
     let (source, delivery) = (SOURCE.to_owned(), DeliveryId(format!("own-{}", now.0)));
     let event = match parse(&raw, &Limits::default()) {
         Ok(webhook) => Event::Received {
@@ -147,7 +148,7 @@ fn event(now: Timestamp, raw: Bytes) -> QueuedEvent {
             reason: error.to_string(),
         },
     };
-    QueuedEvent::with_bytes(event, raw)
+    Queued::with_bytes(event, raw)
 }
 
 #[cfg(test)]
@@ -162,10 +163,10 @@ mod tests {
             Timestamp::from_secs(1_790_000_000),
             Engine::new(Policy::default()),
         );
-        engine.apply(start, &deleted(start).event);
+        engine.apply_event(start, &deleted(start).event);
         assert_eq!(ended(&engine, start.after(DURATION / 2)), None);
         let now = start.after(DURATION);
-        engine.apply(now, &ended(&engine, now).unwrap());
+        engine.apply_event(now, &ended(&engine, now).unwrap());
         assert_eq!(
             (engine.firing_groups().len(), ended(&engine, now)),
             (0, None)

@@ -19,7 +19,8 @@ mod write_backlog;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::{Event, Timestamp};
+use gjallarhorn_engine::Timestamp;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::failure::chain;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{Instant, sleep_until};
@@ -34,7 +35,11 @@ use checkpoint::BackgroundCheckpoint;
 use timer::Timer;
 use write_backlog::{StartupBuffer, WriteBacklog};
 
-pub use event_sender::{EventSender, QueuedEvent, Stored, SubmitError};
+use event_sender::Queued;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::events::QueuedEvent;
+pub use event_sender::{EventSender, Stored, SubmitError};
 
 /// The most events of one commit.
 const BATCH: usize = 64;
@@ -49,7 +54,7 @@ const IDLE: Duration = Duration::from_secs(60);
 
 /// The event loop.
 pub struct EventLoop {
-    queue: mpsc::Receiver<QueuedEvent>,
+    queue: mpsc::Receiver<Queued>,
     writer: Writer,
     shared: Arc<Shared>,
     seq: u64,
@@ -61,7 +66,7 @@ pub struct EventLoop {
     /// The journal could not be read at the start, so its content is not known yet.
     startup_buffer: Option<StartupBuffer>,
     /// The router's own alerts, for the next tick.
-    own_alerts: Vec<QueuedEvent>,
+    own_alerts: Vec<Queued>,
 }
 
 /// A commit that has begun.
@@ -94,7 +99,7 @@ impl EventLoop {
 
     /// Processes what must come first: rows of the replay, events about interrupted attempts, and
     /// whether the journal could be read.
-    pub async fn begin(
+    pub(crate) async fn start(
         &mut self,
         rows: Vec<Entry>,
         first: Vec<Event>,
@@ -111,7 +116,7 @@ impl EventLoop {
             }
         }
         if !first.is_empty() {
-            self.process(first.into_iter().map(QueuedEvent::of).collect())
+            self.process(first.into_iter().map(Queued::of).collect())
                 .await;
         }
     }
@@ -141,7 +146,7 @@ impl EventLoop {
         }
     }
 
-    async fn batch(&mut self, first: QueuedEvent) {
+    async fn batch(&mut self, first: Queued) {
         let mut events = vec![first];
         while events.len() < BATCH
             && let Ok(next) = self.queue.try_recv()
@@ -156,7 +161,7 @@ impl EventLoop {
 
     /// Refuses webhooks about new groups while the table of groups is full, because what is not
     /// stored must not be acknowledged. The first refusal is an event, so that a person is told.
-    fn refuse_new_groups(&self, events: Vec<QueuedEvent>) -> Vec<QueuedEvent> {
+    fn refuse_new_groups(&self, events: Vec<Queued>) -> Vec<Queued> {
         let engine = self.shared.engine();
         let (mut accepted, mut known) = (Vec::new(), engine.is_full());
         for queued in events {
@@ -165,7 +170,7 @@ impl EventLoop {
                     source, webhook, ..
                 } if !engine.has_room(source, webhook) => {
                     if !std::mem::replace(&mut known, true) {
-                        accepted.push(QueuedEvent::of(Event::TableFull));
+                        accepted.push(Queued::of(Event::TableFull));
                     }
                     queued.answer(Stored::Refused);
                 }
@@ -176,7 +181,7 @@ impl EventLoop {
     }
 
     /// Writes events to the journal, applies them, and answers whoever waits.
-    async fn process(&mut self, events: Vec<QueuedEvent>) {
+    async fn process(&mut self, events: Vec<Queued>) {
         self.load_late().await;
         let clock_change = events.iter().find_map(|queued| match queued.event {
             Event::ClockSet { by_ms } => Some(by_ms),
@@ -192,7 +197,12 @@ impl EventLoop {
         let first = self.seq + 1;
         let mut entries = self.due_rows(at);
         for (seq, queued) in (first..).zip(&events) {
-            entries.extend(rows::rows(seq, at, &queued.event, queued.raw.as_ref()));
+            entries.extend(rows::event_rows(
+                seq,
+                at,
+                &queued.event,
+                queued.raw.as_ref(),
+            ));
             entries.extend(queued.extra.iter().cloned());
         }
         let commit = self.begin_commit(entries);
@@ -203,18 +213,18 @@ impl EventLoop {
         self.shared.announce(self.seq);
     }
 
-    fn apply(&mut self, events: &[QueuedEvent], at: Timestamp, clock_change: Option<i64>) {
+    fn apply(&mut self, events: &[Queued], at: Timestamp, clock_change: Option<i64>) {
         let mut engine = self.shared.engine();
         // The clock and the times in the engine change in one step, under the lock.
         clock_change
             .into_iter()
             .for_each(|by_ms| self.shared.clock.follow(by_ms));
         for (seq, queued) in (self.seq + 1..).zip(events) {
-            let rows = rows::apply(&mut engine, seq, at, &queued.event);
+            let rows = rows::apply_event(&mut engine, seq, at, &queued.event);
             self.startup_buffer
                 .iter_mut()
                 .for_each(|buffer| buffer.add(at, &queued.event));
-            self.shared.metrics.saw(&queued.event);
+            self.shared.metrics.count_event(&queued.event);
             self.shared
                 .metrics
                 .dead_letters(rows.iter().filter(|row| row.is_dead_letter()).count());
@@ -391,14 +401,14 @@ impl EventLoop {
     async fn tick(&mut self) {
         if let Some(by_ms) = self.shared.clock.jump() {
             info!(seconds = by_ms / 1000, "the machine's clock was changed");
-            self.process(vec![QueuedEvent::of(Event::ClockSet { by_ms })])
+            self.process(vec![Queued::of(Event::ClockSet { by_ms })])
                 .await;
         }
         let mut events = std::mem::take(&mut self.own_alerts);
         let event = self
             .timer
             .fall_due(&self.shared.engine(), self.shared.clock.now());
-        events.extend(event.map(QueuedEvent::of));
+        events.extend(event.map(Queued::of));
         if !events.is_empty() {
             self.process(events).await;
         }
@@ -422,7 +432,7 @@ impl EventLoop {
             self.noted(note);
             let ended = journal_alerts::ended(&self.shared.engine(), self.shared.clock.now());
             if let Some(event) = ended {
-                self.process(vec![QueuedEvent::of(event)]).await;
+                self.process(vec![Queued::of(event)]).await;
             }
         }
     }

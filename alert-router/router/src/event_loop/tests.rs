@@ -38,7 +38,7 @@ async fn a_group_without_a_place_is_refused_and_a_known_one_is_not() {
         targets,
         ..Policy::default()
     });
-    let configured = engine.configured();
+    let configured = engine.event_for_policy();
     let shared = Shared::new(
         engine,
         Clock::start(0),
@@ -53,7 +53,7 @@ async fn a_group_without_a_place_is_refused_and_a_known_one_is_not() {
     };
     let (mut event_loop, events) = EventLoop::new(shared.clone(), writer, 0, keep);
     event_loop
-        .begin(Vec::new(), vec![configured], Ok(Note::default()))
+        .start(Vec::new(), vec![configured], Ok(Note::default()))
         .await;
     let (_end, ended) = watch::channel(false);
     let running = tokio::spawn(event_loop.run(ended));
@@ -107,7 +107,7 @@ async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
                 r#"{{"groupKey":"{group}","alerts":[{{"fingerprint":"{group}"}}]}}"#
             ));
             let webhook = Box::new(gjallarhorn_engine::parse(&raw, &Default::default()).unwrap());
-            vec![QueuedEvent::with_bytes(
+            vec![Queued::with_bytes(
                 Event::Received {
                     source: "am".into(),
                     delivery: DeliveryId::default(),
@@ -116,9 +116,9 @@ async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
                 raw,
             )]
         };
-        let configured = shared.engine().configured();
+        let configured = shared.engine().event_for_policy();
         event_loop
-            .begin(Vec::new(), vec![configured], Ok(Note::default()))
+            .start(Vec::new(), vec![configured], Ok(Note::default()))
             .await;
         event_loop.process(webhook("before")).await;
         event_loop.checkpoint.begin(

@@ -3,7 +3,8 @@
 
 use std::time::Duration;
 
-use gjallarhorn_engine::{Engine, Event, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Engine, Timestamp};
 use tokio::time::Instant;
 
 use crate::journal::retention::Keep;
@@ -114,7 +115,7 @@ mod tests {
     #[tokio::test]
     async fn events_do_not_postpone_the_next_tick() {
         let (mut timer, mut engine) = (timer(), Engine::new(Policy::default()));
-        engine.apply(Timestamp::from_secs(1), &Event::Clock);
+        engine.apply_event(Timestamp::from_secs(1), &Event::Clock);
         let (now, hour) = (Timestamp::from_secs(2), Duration::from_secs(3600));
         let promised = timer.due(&engine, now, hour);
         assert_eq!(timer.due(&engine, now, hour), promised);

@@ -10,7 +10,8 @@
 
 use std::time::Duration;
 
-use gjallarhorn_engine::{Event, Policy, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Policy, Timestamp};
 use tokio::time::Instant;
 
 use crate::journal::rows;
@@ -130,7 +131,7 @@ impl StartupBuffer {
             seq += 1;
             replay
                 .rows
-                .extend(rows::apply(&mut replay.engine, seq, *at, event));
+                .extend(rows::apply_event(&mut replay.engine, seq, *at, event));
         }
         (replay, seq)
     }
@@ -198,7 +199,7 @@ mod tests {
     #[test]
     fn the_old_log_comes_first_and_what_happened_since_follows() {
         let mut old = Engine::new(Policy::default());
-        old.apply(Timestamp(1), &received("old"));
+        old.apply_event(Timestamp(1), &received("old"));
         let stored = StoredState {
             checkpoint: Some((1, old.checkpoint())),
             ..StoredState::default()

@@ -19,7 +19,7 @@ use tokio::time::{Instant, timeout};
 use tracing::info;
 
 use crate::api::{self, Api};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::secrets::Credentials;
 use crate::shared::Shared;
 use crate::worker::{Draw, Graph};
@@ -56,7 +56,7 @@ impl Graphs {
     ///
     /// # Errors
     /// The URL or the certificate is invalid.
-    pub fn of(
+    pub(crate) fn from_config(
         config: &Config,
         credentials: &Credentials,
         shared: &Arc<Shared>,

@@ -5,16 +5,23 @@
 //! and again after a crash.
 
 use bytes::Bytes;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, AttemptId, Decision, DeliveryId, Engine, Event, Kind, Limits, Notification, Outcome,
-    Status, Timestamp, parse,
+    Alert, AttemptId, Decision, DeliveryId, Engine, Kind, Limits, Notification, Outcome, Status,
+    Timestamp, parse,
 };
 
+use crate::compat::old_journals;
 use crate::journal::Entry;
 use crate::journal::entry::{AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow};
 use crate::journal::load::StoredEvent;
 
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::events::{apply, read, rows};
+
 const RECEIVED: &str = "received";
+const REPORTED: &str = "reported";
+const LEARNED: &str = "learned";
 /// The kind of the event that a router writes when it starts.
 pub(crate) const CONFIGURED: &str = "configured-4";
 /// The same of a router that sent a message about each return of an alert.
@@ -25,8 +32,12 @@ pub(crate) const EDITING_CONFIGURED: &str = "configured-2";
 pub(crate) const OLD_CONFIGURED: &str = "configured";
 
 /// The rows that must be on the disk before the event is applied.
-#[must_use]
-pub fn rows(seq: u64, at: Timestamp, event: &Event, raw: Option<&Bytes>) -> Vec<Entry> {
+pub(crate) fn event_rows(
+    seq: u64,
+    at: Timestamp,
+    event: &Event,
+    raw: Option<&Bytes>,
+) -> Vec<Entry> {
     let at_ms = at.0;
     let row = Entry::Event {
         seq,
@@ -61,8 +72,13 @@ pub fn rows(seq: u64, at: Timestamp, event: &Event, raw: Option<&Bytes>) -> Vec<
 
 /// Applies event number `seq` to the engine and returns the ledger's rows about it. The same events
 /// give the same rows, so a replay after a crash overwrites them with themselves.
-pub fn apply(engine: &mut Engine, seq: u64, at: Timestamp, event: &Event) -> Vec<Entry> {
-    ledger_rows(seq, at, event, &engine.apply(at, event))
+pub(crate) fn apply_event(
+    engine: &mut Engine,
+    seq: u64,
+    at: Timestamp,
+    event: &Event,
+) -> Vec<Entry> {
+    ledger_rows(seq, at, event, &engine.apply_event(at, event))
 }
 
 /// The ledger's rows about an event and the decisions that followed from it.
@@ -162,8 +178,11 @@ fn decision_row(seq: u64, n: u32, at: Timestamp, decision: &Decision) -> Decisio
 }
 
 /// Reads an event back. `None` if the row cannot be understood any more.
-#[must_use]
-pub fn read(stored: &StoredEvent, limits: &Limits) -> Option<Event> {
+pub(crate) fn read_event(stored: &StoredEvent, limits: &Limits) -> Option<Event> {
+    // Earlier releases have stored several kinds of events under these names.
+    if [LEARNED, REPORTED].contains(&stored.kind.as_str()) {
+        return old_journals::read(&stored.body);
+    }
     if stored.kind != RECEIVED {
         return serde_json::from_slice(&stored.body).ok();
     }
@@ -178,27 +197,8 @@ pub fn read(stored: &StoredEvent, limits: &Limits) -> Option<Event> {
 
 fn kind(event: &Event) -> &'static str {
     match event {
-        Event::Received { .. } => RECEIVED,
-        Event::Unreadable { .. } => "unreadable",
-        Event::Started { .. } => "started",
-        Event::Answered { .. } => "answered",
-        Event::Interrupted { .. } => "interrupted",
         Event::Configured { .. } => CONFIGURED,
-        Event::TableFull => "table-full",
-        Event::ClockSet { .. } => "clock-set",
-        Event::Resumed { .. } => "resumed",
-        Event::Maintenance { .. } => "maintenance",
-        Event::Gone { .. } => "gone",
-        Event::Listed { .. } => "listed",
-        Event::Reported { .. } => "reported",
-        Event::Removed { .. } => "removed",
-        Event::Acknowledged { .. } => "acknowledged",
-        Event::Unacknowledged { .. } => "unacknowledged",
-        Event::Suppressed { .. } => "suppressed",
-        Event::PartnerSeen { .. } => "partner-seen",
-        Event::PartnerDown { .. } => "partner-down",
-        Event::Learned { .. } => "learned",
-        Event::Clock => "clock",
+        other => other.name(),
     }
 }
 
@@ -322,8 +322,11 @@ mod tests {
             Event::Clock,
         ];
         for event in events {
-            let rows = rows(1, Timestamp(9), &event, None);
-            assert_eq!(read(&stored(&rows, None), &Limits::default()), Some(event));
+            let rows = event_rows(1, Timestamp(9), &event, None);
+            assert_eq!(
+                read_event(&stored(&rows, None), &Limits::default()),
+                Some(event)
+            );
         }
     }
 
@@ -336,7 +339,7 @@ mod tests {
             delivery: DeliveryId("d".into()),
             webhook,
         };
-        let rows = rows(1, Timestamp(9), &event, Some(&raw));
+        let rows = event_rows(1, Timestamp(9), &event, Some(&raw));
         assert_eq!(rows.len(), 2);
         let kept = StoredWebhook {
             delivery: "d".into(),
@@ -344,11 +347,11 @@ mod tests {
             body: raw.to_vec(),
         };
         assert_eq!(
-            read(&stored(&rows, Some(kept)), &Limits::default()),
+            read_event(&stored(&rows, Some(kept)), &Limits::default()),
             Some(event)
         );
         assert_eq!(
-            read(&stored(&rows, None), &Limits::default()),
+            read_event(&stored(&rows, None), &Limits::default()),
             None,
             "its bytes are gone"
         );

@@ -21,9 +21,11 @@ use super::signed::Key;
 use super::{field, redirect};
 use crate::auth::Authentication;
 use crate::auth::unauthorized;
-use crate::config::Config;
-use crate::names::is_this_machine;
+use crate::config::file::Config;
 use crate::shared::Shared;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::config::{is_open, is_reachable, warnings, warnings_with};
 
 /// Where a browser logs in.
 pub(super) const LOGIN_PATH: &str = "/login";
@@ -159,28 +161,10 @@ pub fn local_proof(key: &Key) -> String {
     key.sign("local")
 }
 
-/// Whether the router listens for other machines.
-#[must_use]
-pub fn is_open(config: &Config) -> bool {
-    let is_local = |address: &String| {
-        address
-            .rsplit_once(':')
-            .is_some_and(|(host, _)| is_this_machine(host))
-    };
-    !config.listen.iter().all(is_local)
-}
-
-/// Whether other machines reach the router, directly or through a proxy.
-#[must_use]
-pub fn is_reachable(config: &Config) -> bool {
-    is_open(config) || config.external_url.is_some()
-}
-
 /// What everybody who reaches the router can do to its alerts, as sentences. `web_config` is the
 /// value of `--web.config.file`. Blocks.
-#[must_use]
-pub fn warnings(config: &Config, web_config: Option<&Path>) -> Vec<String> {
-    warnings_with(
+pub(crate) fn read_risks(config: &Config, web_config: Option<&Path>) -> Vec<String> {
+    risks(
         config,
         WebConfig::find(web_config)
             .ok()
@@ -190,11 +174,10 @@ pub fn warnings(config: &Config, web_config: Option<&Path>) -> Vec<String> {
 }
 
 /// The same, if it is known whether the pages have users.
-#[must_use]
-pub fn warnings_with(config: &Config, has_users: bool) -> Vec<String> {
+pub(crate) fn risks(config: &Config, has_users: bool) -> Vec<String> {
     let has_token =
         !config.endpoint.bearer_token_files.is_empty() || config.endpoint.basic_auth.is_some();
-    let pages = (is_reachable(config) && config.login.is_none() && !(has_users && has_token)).then_some(
+    let pages = (config.is_reachable() && config.login.is_none() && !(has_users && has_token)).then_some(
         "Everybody who reaches this router can start a maintenance, silence or close an alert, and reload it. Write `login: true` into its \
          configuration (Helm: router.login=true) and reload it, or `login: false` if that is intended.",
     );
@@ -245,7 +228,7 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                warnings_with(&parse("test", &text).unwrap(), has_users).len(),
+                risks(&parse("test", &text).unwrap(), has_users).len(),
                 count,
                 "{text} {has_users}"
             );

@@ -4,7 +4,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::{Action, ActionLinks, Event, FiringGroup, GroupId, Suppression};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Action, ActionLinks, FiringGroup, GroupId, Suppression};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::notice::Notice;

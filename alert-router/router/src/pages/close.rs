@@ -5,7 +5,8 @@
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-use gjallarhorn_engine::{Event, FiringGroup};
+use gjallarhorn_engine::FiringGroup;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::notice::Notice;

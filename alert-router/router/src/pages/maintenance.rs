@@ -8,7 +8,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use askama::Template;
-use gjallarhorn_engine::{Event, Timestamp};
+use gjallarhorn_engine::Timestamp;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use gjallarhorn_text::duration::exact;
 

@@ -42,6 +42,9 @@ use wall::prometheus::Prometheus;
 
 pub use crate::frame::{AGAIN, ago, frame};
 
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::serve::escape;
+
 /// What the pages and commands need that mute alerts.
 #[derive(Debug)]
 pub struct Controls {
@@ -113,12 +116,4 @@ pub fn answer(page: String) -> Answer {
         header::CONTENT_SECURITY_POLICY,
         HeaderValue::from_static(POLICY),
     )
-}
-
-/// Escapes text for HTML.
-#[deprecated(since = "0.2.0", note = "use a template, which escapes its values")]
-#[must_use]
-pub fn escape(text: &str) -> String {
-    let Ok(escaped) = askama::filters::escape(text, askama::filters::Html);
-    escaped.to_string()
 }

@@ -9,7 +9,8 @@ use serde::de::DeserializeOwned;
 
 use super::endpoint::{Body, PATH};
 use crate::api::Api;
-use crate::config::{Config, Partner};
+use crate::config::Partner;
+use crate::config::file::Config;
 use crate::secrets::Credentials;
 
 /// How long an answer may take.
@@ -33,7 +34,7 @@ impl PartnerClient {
     ///
     /// # Errors
     /// The URL or the certificate is invalid.
-    pub fn new(
+    pub(crate) fn from_config(
         partner: &Partner,
         config: &Config,
         credentials: &Credentials,

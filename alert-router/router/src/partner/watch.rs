@@ -4,16 +4,19 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Result;
-use gjallarhorn_engine::Event;
+use gjallarhorn_engine::event::Event;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tracing::{info, warn};
 
 use super::client::PartnerClient;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::event_loop::EventSender;
 use crate::secrets::Credentials;
 use crate::shared::Shared;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::serve::start_partner as start;
 
 /// Between two questions.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -33,7 +36,7 @@ const USUAL_DOWN_AFTER: Duration = Duration::from_secs(30);
 ///
 /// # Errors
 /// Its URL or its certificate is invalid.
-pub fn start(
+pub(crate) fn spawn(
     config: &Config,
     credentials: &Credentials,
     shared: &Arc<Shared>,
@@ -44,7 +47,7 @@ pub fn start(
         return Ok(());
     };
     let mut watch = Watch {
-        client: PartnerClient::new(partner, config, credentials)?,
+        client: PartnerClient::from_config(partner, config, credentials)?,
         name: partner.policy().name,
         down_after: partner.down_after.get(),
         shared: shared.clone(),
@@ -117,7 +120,7 @@ impl Watch {
 
     fn learned(&self) -> Option<Event> {
         let sight = self.shared.partner();
-        self.shared.engine().learn(&sight.view)
+        self.shared.engine().event_for_partner(&sight.view)
     }
 
     fn count(&mut self, failure: Option<&str>) -> Streak {

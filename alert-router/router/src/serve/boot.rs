@@ -4,12 +4,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use gjallarhorn_engine::{ActionLinks, Event, Policy, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{ActionLinks, Policy, Timestamp};
 use gjallarhorn_service::clock::Timestamp as Reading;
 use tracing::{info, warn};
 
 use crate::clock::Clock;
-use crate::config::{self, Config};
+use crate::config;
+use crate::config::file::Config;
 use crate::journal::load::StoredRateLimit;
 use crate::journal::retention::Keep;
 use crate::journal::writer::Note;
@@ -21,32 +23,39 @@ use crate::replay::Replay;
 use crate::shared::Shared;
 use crate::time;
 
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::serve::{Booted, boot, keep, policy};
+
 /// How long the start waits until the journal is read.
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The restored state.
 #[derive(Debug)]
-pub struct Booted {
+pub(crate) struct Restored {
     /// The engine and what is shared with it.
-    pub shared: Arc<Shared>,
+    pub(crate) shared: Arc<Shared>,
     /// The number of the newest event.
-    pub seq: u64,
+    pub(crate) seq: u64,
     /// Ledger rows of the replay; they may be on the disk already.
-    pub rows: Vec<Entry>,
+    pub(crate) rows: Vec<Entry>,
     /// Events to process first: about interrupted attempts, and about the targets of the
     /// configuration.
-    pub first: Vec<Event>,
+    pub(crate) first: Vec<Event>,
     /// Rate limits that were announced to an earlier process.
-    pub rate_limits: Vec<StoredRateLimit>,
+    pub(crate) rate_limits: Vec<StoredRateLimit>,
     /// What was noticed when the journal was opened, or why it cannot be read.
-    pub opened: Result<Note, JournalError>,
+    pub(crate) opened: Result<Note, JournalError>,
 }
 
 /// Opens the journal and replays it. The router starts even if the journal cannot be read.
 ///
 /// # Errors
 /// The metric table is unsound.
-pub async fn boot(writer: &mut Writer, policy: Policy, config: &Config) -> Result<Booted> {
+pub(crate) async fn restore(
+    writer: &mut Writer,
+    policy: Policy,
+    config: &Config,
+) -> Result<Restored> {
     let (stored, opened) = match writer.load(LOAD_TIMEOUT).await {
         Ok((stored, note)) => (stored, Ok(note)),
         Err(failure @ JournalError::Newer { .. }) => return Err(failure.into()),
@@ -68,7 +77,7 @@ pub async fn boot(writer: &mut Writer, policy: Policy, config: &Config) -> Resul
         "journal replayed"
     );
     log_time_zone();
-    first.push(engine.configured());
+    first.push(engine.event_for_policy());
     let metrics = Metrics::new()
         .context("make the metrics")?
         .with_old_labels(config.old_metric_labels);
@@ -77,7 +86,7 @@ pub async fn boot(writer: &mut Writer, policy: Policy, config: &Config) -> Resul
         .keys()
         .for_each(|source| metrics.expect_sender(source));
     let shared = Shared::new(engine, clock, metrics);
-    Ok(Booted {
+    Ok(Restored {
         shared,
         seq,
         rows,
@@ -102,12 +111,12 @@ fn log_time_zone() {
 /// The engine's policy.
 ///
 /// # Errors
-/// A condition that cannot be read; [`config::check`] has found it before.
-pub fn policy(config: &Config) -> Result<Policy> {
+/// A condition that cannot be read; [`config::complaints`] has found it before.
+pub(crate) fn current_policy(config: &Config) -> Result<Policy> {
     let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
     Ok(Policy {
         action_links: action_links(config),
-        ..config::policy(config, time::zone(now))?
+        ..config::for_engine(config, time::zone(now))?
     })
 }
 
@@ -128,8 +137,7 @@ fn action_links(config: &Config) -> Option<ActionLinks> {
 }
 
 /// The retention of the journal.
-#[must_use]
-pub fn keep(config: &Config) -> Keep {
+pub(crate) fn retention(config: &Config) -> Keep {
     let ms = |span: Duration| i64::try_from(span.as_millis()).unwrap_or(i64::MAX);
     Keep {
         raw_ms: ms(config.retention.webhooks.get()),

@@ -48,7 +48,9 @@ pub(super) fn start(
             };
             let finding = finding.filter(|(found, _)| !recovery.explains(*found));
             let event = finding.and_then(|(found, has_other)| {
-                shared.engine().probed(DEFAULT_SENDER, found, has_other)
+                shared
+                    .engine()
+                    .event_for_probe(DEFAULT_SENDER, found, has_other)
             });
             if let Some(event) = event {
                 let _ = events.submit(event, Vec::new()).await;

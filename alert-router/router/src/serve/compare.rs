@@ -9,7 +9,8 @@ mod comparison;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::{Engine, Event, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Engine, Timestamp};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tracing::{info, warn};

@@ -13,31 +13,22 @@ use tokio::task::JoinSet;
 use tracing::warn;
 
 use super::metrics_page;
-use crate::config::{Config, Heartbeat};
-use crate::secrets::{Credentials, Secrets};
+use crate::config::Heartbeat;
+use crate::config::file::Config;
+use crate::secrets::Credentials;
 use crate::shared::Shared;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::serve::{start, start_with};
 
 /// The longest time that a notification may wait.
 const TOO_OLD: Duration = Duration::from_secs(300);
-
-/// Starts the heartbeats without their `extra_root_file`. Deprecated: use [`start_with`].
-///
-/// # Errors
-/// No client can be made.
-pub fn start(
-    config: &Config,
-    shared: Arc<Shared>,
-    secrets: Arc<Secrets>,
-    tasks: &mut JoinSet<()>,
-) -> Result<()> {
-    start_with(config, shared, &secrets.into(), tasks)
-}
 
 /// Starts the heartbeats, if they are configured.
 ///
 /// # Errors
 /// The certificate is invalid.
-pub fn start_with(
+pub(crate) fn spawn(
     config: &Config,
     shared: Arc<Shared>,
     credentials: &Credentials,

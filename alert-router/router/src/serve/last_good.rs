@@ -8,7 +8,7 @@ use gjallarhorn_service::{bounded, config};
 use tracing::warn;
 
 use super::reload::{Content, Source};
-use crate::config::Config;
+use crate::config::file::Config;
 
 const NAME: &str = "last-good.yaml";
 /// More than a configuration may have.

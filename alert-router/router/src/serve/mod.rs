@@ -17,7 +17,7 @@ pub mod reload;
 pub(crate) mod running;
 mod scrapes;
 pub(crate) mod settings;
-mod sockets;
+pub(crate) mod sockets;
 mod weekly;
 
 use std::path::PathBuf;
@@ -25,19 +25,19 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use gjallarhorn_engine::{Event, Part};
-use gjallarhorn_service::http::{Listeners, WebConfig};
+use gjallarhorn_engine::Part;
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_service::http::Listeners;
 use gjallarhorn_service::program::Program;
 use gjallarhorn_service::signal::Signals;
 use tokio::sync::{mpsc, watch};
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{info, warn};
 
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::event_loop::{EventLoop, EventSender};
 use crate::journal::Writer;
 use crate::journal::retention::Keep;
-use crate::secrets::Credentials;
 use crate::shared::Shared;
 use parts::Parts;
 use settings::{Loader, Settings};
@@ -47,45 +47,13 @@ use sockets::Sockets;
 pub use crate::ledger::reader as from_ledger;
 pub use parts::site;
 
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::serve::{Prepared, run};
+
 /// How long notifications in flight may take to be answered while the router shuts down.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 /// How often a router that could not start as configured tries that again.
 const RETRY: Duration = Duration::from_secs(30);
-
-/// Everything that can fail before the event loop starts.
-#[derive(Debug)]
-pub struct Prepared {
-    /// The configuration, checked.
-    pub config: Config,
-    /// Its secrets and certificates.
-    pub credentials: Credentials,
-    /// The sockets.
-    pub listeners: Listeners,
-    /// TLS and users, from the file of `--web.config.file`.
-    pub web_config: Option<WebConfig>,
-    /// Where the configuration was read from, to read it again.
-    pub source: reload::Source,
-}
-
-/// Serves until the process is told to stop.
-///
-/// # Errors
-/// What keeps the router from starting. A journal that cannot be opened does not.
-pub async fn run(prepared: Prepared) -> Result<()> {
-    let sockets = Sockets::bound(prepared.listeners, &prepared.config.listen);
-    let loader = Loader {
-        web_file: prepared
-            .web_config
-            .as_ref()
-            .map(|file| file.path().to_owned()),
-        source: prepared.source,
-    };
-    // `Prepared` was released without the newer keys.
-    let mut content = loader.source.content().unwrap_or_default();
-    content.config = prepared.config;
-    let settings = Settings::new(content, prepared.credentials, prepared.web_config)?;
-    serve(loader, settings, sockets).await
-}
 
 /// Serves with these settings, and with those of each reload, until the process is told to stop.
 pub(crate) async fn serve(loader: Loader, mut settings: Settings, sockets: Sockets) -> Result<()> {
@@ -175,7 +143,7 @@ impl Storage {
     fn of(config: &Config) -> Storage {
         Storage {
             state_dir: config.state_dir.clone(),
-            keep: boot::keep(config),
+            keep: boot::retention(config),
             old_metric_labels: config.old_metric_labels,
         }
     }
@@ -196,13 +164,13 @@ impl Core {
         let config = &settings.content.config;
         let storage = Storage::of(config);
         let mut writer = Writer::start(&storage.state_dir).context("start the journal's thread")?;
-        let booted = boot::boot(&mut writer, settings.policy.clone(), config).await?;
+        let booted = boot::restore(&mut writer, settings.policy.clone(), config).await?;
         let shared = booted.shared;
         *shared.rate_limits() = booted.rate_limits;
         let (mut event_loop, events) =
             EventLoop::new(shared.clone(), writer, booted.seq, storage.keep);
         event_loop
-            .begin(booted.rows, booted.first, booted.opened)
+            .start(booted.rows, booted.first, booted.opened)
             .await;
         let (stop, stopped) = watch::channel(false);
         Ok(Core {
@@ -214,13 +182,13 @@ impl Core {
         })
     }
 
-    /// Tells the engine after a reload what [`boot::boot`] tells it at a start.
+    /// Tells the engine after a reload what [`boot::restore`] tells it at a start.
     async fn configure(&self, settings: &Settings) -> Result<()> {
         for sender in settings.content.config.senders.keys() {
             self.shared.metrics.expect_sender(sender);
         }
         self.shared.engine().set_policy(settings.policy.clone());
-        let configured = self.shared.engine().configured();
+        let configured = self.shared.engine().event_for_policy();
         self.events.submit(configured, Vec::new()).await?;
         // The old workers were stopped before these were answered.
         let in_flight = self.shared.engine().in_flight();
@@ -252,7 +220,7 @@ impl Core {
                 return Ok("the configuration is in force".to_owned());
             };
             let fault = Some(settings::not_reloaded(&error));
-            let event = shared.engine().fault_seen(Part::Configuration, fault);
+            let event = shared.engine().event_for_fault(Part::Configuration, fault);
             if let Some(event) = event {
                 events.submit_blocking(event)?;
             }

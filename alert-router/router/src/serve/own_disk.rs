@@ -78,7 +78,7 @@ pub(super) async fn watch(folder: PathBuf, shared: Arc<Shared>, events: EventSen
         };
         let is_healthy = has_answered && journal.failing.is_none();
         if fault.is_some() || is_healthy {
-            let event = shared.engine().fault_seen(Part::Disk, fault);
+            let event = shared.engine().event_for_fault(Part::Disk, fault);
             if let Some(event) = event {
                 let _ = events.submit(event, Vec::new()).await;
             }

@@ -19,7 +19,7 @@ use super::{
 };
 use crate::api::alertmanager::Alertmanagers;
 use crate::auth::Authentication;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};
 use crate::event_loop::EventSender;
 use crate::graph::Graphs;
@@ -58,11 +58,12 @@ impl Parts {
         let credentials = &settings.credentials;
         let secrets = &credentials.secrets;
         configure(settings, shared, events).await?;
-        let graphs = Graphs::of(config, credentials, shared).context("prometheus")?;
+        let graphs = Graphs::from_config(config, credentials, shared).context("prometheus")?;
         let (workers, webhooks) = workers(settings, shared, events, graphs.clone())?;
         let endpoint = endpoint(config, shared, events, secrets);
-        let alertmanagers = Alertmanagers::of(config, credentials)?;
-        let prometheus = Arc::new(Prometheus::of(config, credentials).context("prometheus")?);
+        let alertmanagers = Alertmanagers::from_config(config, credentials)?;
+        let prometheus =
+            Arc::new(Prometheus::from_config(config, credentials).context("prometheus")?);
         let access = Arc::new(Access {
             needs_login: config.login == Some(true),
             key: Key::open(&config.state_dir).ok(),
@@ -79,7 +80,7 @@ impl Parts {
         let mutes = Mutes::new(shared.clone(), alertmanagers.clone());
 
         let mut others = JoinSet::new();
-        heartbeat::start_with(config, shared.clone(), credentials, &mut others)?;
+        heartbeat::spawn(config, shared.clone(), credentials, &mut others)?;
         reload::watch_secrets(secrets.clone(), shared.clone(), events.clone(), &mut others);
         let state_dir = config.state_dir.clone();
         others.spawn(own_disk::watch(state_dir, shared.clone(), events.clone()));
@@ -94,7 +95,7 @@ impl Parts {
                 events.clone(),
             ));
         }
-        partner::watch::start(config, credentials, shared, events, &mut others)?;
+        partner::watch::spawn(config, credentials, shared, events, &mut others)?;
         chain::start(
             alertmanagers.clone(),
             prometheus.clone(),
@@ -153,21 +154,20 @@ impl Parts {
 /// Tells the engine and the pages what the policy does not say.
 async fn configure(settings: &Settings, shared: &Shared, events: &EventSender) -> Result<()> {
     let config = &settings.content.config;
-    let newer = &settings.content.newer;
-    *shared.weekly_report() = newer
+    *shared.weekly_report() = config
         .weekly_report
         .iter()
         .cloned()
         .map(TargetName)
         .collect();
     let mut with_reactions = Vec::new();
-    if newer.reactions {
+    if config.reactions {
         with_reactions.extend(config.discord.keys().cloned().map(TargetName));
     }
-    let reactions = shared.engine().read_reactions(with_reactions);
+    let reactions = shared.engine().event_for_reaction_targets(with_reactions);
     let fault = shared
         .engine()
-        .fault_seen(Part::Configuration, settings.fault.clone());
+        .event_for_fault(Part::Configuration, settings.fault.clone());
     for event in reactions.into_iter().chain(fault) {
         events.submit(event, Vec::new()).await?;
     }
@@ -182,7 +182,7 @@ async fn configure(settings: &Settings, shared: &Shared, events: &EventSender) -
         .web_config
         .as_ref()
         .is_some_and(WebConfig::has_users);
-    site.warnings = access::warnings_with(config, site.has_users);
+    site.warnings = access::risks(config, site.has_users);
     site.warnings.iter().for_each(|warning| warn!("{warning}"));
     Ok(())
 }

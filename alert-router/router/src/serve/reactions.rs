@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::Result;
-use gjallarhorn_engine::{Engine, Event, OpenMessage, ReactionChange, ReactionSilence, TargetName};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{OpenMessage, ReactionChange, ReactionSilence, TargetName};
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 
@@ -207,7 +208,7 @@ impl Reader {
 
     async fn submit(&self, change: ReactionChange) -> Result<()> {
         self.events
-            .submit(Engine::reacted(change), Vec::new())
+            .submit(Event::Reacted { change }, Vec::new())
             .await?;
         Ok(())
     }

@@ -5,17 +5,21 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::Event;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::config::{config_file, load, load_with_text};
 use gjallarhorn_service::secret::environment;
 use tokio::task::JoinSet;
 use tracing::info;
 
-use super::{boot, metrics_page};
-use crate::config::{Config, File, NewerKeys, check, check_newer, deprecated};
+use super::metrics_page;
+use crate::config::file::Config;
+use crate::config::{complaints, deprecated};
 use crate::event_loop::EventSender;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::serve::reloader;
 
 /// How often secret files are looked at.
 const LOOK: Duration = Duration::from_secs(30);
@@ -47,7 +51,6 @@ pub struct Overrides {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Content {
     pub(crate) config: Config,
-    pub(crate) newer: NewerKeys,
     /// The keys and values of its file, without comments.
     pub(super) text: String,
     /// One sentence for each deprecated key.
@@ -80,33 +83,22 @@ impl Source {
     ///
     /// # Errors
     /// In whole sentences: what is wrong and where.
-    pub fn read(&self) -> Result<Config, Box<dyn Error + Send + Sync>> {
-        Ok(self.content()?.config)
-    }
-
-    /// The same with the newer keys.
     pub(crate) fn content(&self) -> Result<Content, Box<dyn Error + Send + Sync>> {
         let file = self.file();
-        let (keys, text) = match &file {
-            Some(path) => load_with_text::<File>(path)?,
+        let (mut config, text) = match &file {
+            Some(path) => load_with_text::<Config>(path)?,
             None => Default::default(),
         };
-        let (mut config, newer) = keys.split();
         if !self.overrides.listen.is_empty() {
             config.listen.clone_from(&self.overrides.listen);
         }
         if let Some(directory) = &self.overrides.state_dir {
             config.state_dir.clone_from(directory);
         }
-        let wrong = [
-            check(&config, self.allow_unauthenticated),
-            check_newer(&config, &newer),
-        ]
-        .concat();
+        let wrong = complaints(&config, self.allow_unauthenticated);
         if wrong.is_empty() {
             return Ok(Content {
                 config,
-                newer,
                 text,
                 warnings: self.warnings(),
             });
@@ -119,35 +111,10 @@ impl Source {
             .join("\n")
             .into())
     }
-}
 
-/// A reload that applies only routes, timing and secrets, and refuses a file that changes more.
-#[deprecated(since = "0.4.0", note = "`serve::run` applies the whole file")]
-pub fn reloader(
-    source: Source,
-    running: Arc<Config>,
-    shared: Arc<Shared>,
-    events: EventSender,
-    secrets: Arc<Secrets>,
-) -> impl FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send + 'static {
-    move || {
-        let config = source.read()?;
-        let mut applied = Config::clone(&running);
-        applied.routes.clone_from(&config.routes);
-        applied.inhibit_rules.clone_from(&config.inhibit_rules);
-        applied.timing.clone_from(&config.timing);
-        applied.external_url.clone_from(&config.external_url);
-        if applied != config {
-            return Err("more than routes and timing has changed; nothing was changed".into());
-        }
-        let policy = boot::policy(&config).map_err(|error| error.to_string())?;
-        shared.engine().set_policy(policy);
-        let configured = shared.engine().configured();
-        events.submit_blocking(configured)?;
-        let secrets = secrets.refresh(&environment);
-        Ok(format!(
-            "routes and timing are in force, {secrets} secrets have changed"
-        ))
+    /// Only the keys of [`Source::content`].
+    pub(crate) fn config(&self) -> Result<Config, Box<dyn Error + Send + Sync>> {
+        Ok(self.content()?.config)
     }
 }
 

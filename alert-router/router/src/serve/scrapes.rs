@@ -32,7 +32,7 @@ pub(super) async fn start(
     events: EventSender,
     tasks: &mut JoinSet<()>,
 ) {
-    let event = shared.engine().ask_prometheus(prometheus.is_some());
+    let event = shared.engine().event_for_prometheus(prometheus.is_some());
     if let Some(event) = event {
         let _ = events.submit(event, Vec::new()).await;
     }
@@ -53,7 +53,7 @@ async fn keep_asking(server: &Api, shared: &Shared, events: &EventSender) {
         if !is_idle
             && (due <= Instant::now() || questions.iter().any(|question| question.last.is_none()))
         {
-            if let Some(event) = Engine::scraped(&answer(server, questions).await) {
+            if let Some(event) = Engine::event_for_scrapes(&answer(server, questions).await) {
                 let _ = events.submit(event, Vec::new()).await;
             }
             due = Instant::now() + INTERVAL;

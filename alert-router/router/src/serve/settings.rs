@@ -17,7 +17,7 @@ use tracing::{error, warn};
 use super::reload::{Content, Source};
 use super::sockets::Sockets;
 use super::{boot, last_good};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::installation::machine;
 use crate::secrets::Credentials;
 
@@ -159,7 +159,7 @@ impl Loader {
 }
 
 impl Settings {
-    pub(super) fn new(
+    pub(crate) fn new(
         content: Content,
         credentials: Credentials,
         web_config: Option<WebConfig>,
@@ -169,7 +169,7 @@ impl Settings {
         // journal reports the error.
         let _ = std::fs::create_dir_all(&content.config.state_dir);
         Ok(Settings {
-            policy: boot::policy(&content.config)?,
+            policy: boot::current_policy(&content.config)?,
             content,
             credentials,
             web_config,

@@ -21,7 +21,7 @@ impl Sockets {
         }
     }
 
-    pub(super) fn bound(listeners: Listeners, addresses: &[String]) -> Sockets {
+    pub(crate) fn bound(listeners: Listeners, addresses: &[String]) -> Sockets {
         Sockets {
             listeners,
             addresses: Some(addresses.to_vec()),

@@ -8,7 +8,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use gjallarhorn_engine::{Engine, TargetName, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{TargetName, Timestamp};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -86,7 +87,13 @@ impl Reporter {
             self.send(target).await?;
         }
         events
-            .submit(Engine::weekly_report_sent(target.clone(), day), Vec::new())
+            .submit(
+                Event::WeeklyReportSent {
+                    target: target.clone(),
+                    day,
+                },
+                Vec::new(),
+            )
             .await?;
         info!(target_name = %target, by_partner, "weekly report sent");
         Ok(())

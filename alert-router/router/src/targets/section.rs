@@ -5,9 +5,9 @@ use std::path::Path;
 use std::pin::Pin;
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    ChatMessage, Engine, Importance, Outcome, Preview, PushMessage, Severity, Span, Target,
-    TargetName,
+    ChatMessage, Importance, Outcome, Preview, PushMessage, Severity, Span, Target, TargetName,
 };
 use gjallarhorn_service::secret::SecretFile;
 
@@ -233,7 +233,10 @@ pub(crate) struct Gone(pub(crate) String);
 /// then told.
 pub(crate) async fn stop_if_gone(events: &EventSender, target: &TargetName, error: &anyhow::Error) {
     if let Some(Gone(reason)) = error.downcast_ref() {
-        let gone = Engine::target_gone(target.clone(), reason.clone());
+        let gone = Event::TargetGone {
+            target: target.clone(),
+            reason: reason.clone(),
+        };
         let _ = events.submit(gone, Vec::new()).await;
     }
 }

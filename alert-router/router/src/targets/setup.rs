@@ -78,8 +78,6 @@ pub struct Setup {
     /// A secret that was typed before its kind of target was known. The next question for a secret
     /// takes it.
     pub(crate) typed: Option<Secret>,
-    /// Lines for keys that the person has agreed to, and that [`crate::config::Config`] lacks.
-    pub(crate) added_lines: Vec<String>,
 }
 
 impl Setup {

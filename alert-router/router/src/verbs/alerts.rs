@@ -8,10 +8,10 @@ use gjallarhorn_release::Destination;
 use gjallarhorn_service::runtime;
 
 use super::cli::{AlertsOptions, AlertsVerb, Options};
-use super::{FAILED, WRONG, complain, print, read, report, serve};
+use super::{FAILED, WRONG, complain, print, read_config, report, serve};
 use crate::alerts::remark::{Remark, Verdict};
 use crate::alerts::{self, Source, folder, list, prometheus, reload, review};
-use crate::config::Config;
+use crate::config::file::Config;
 
 /// Does what was asked.
 pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
@@ -25,7 +25,7 @@ pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
     let Ok(source) = found.map_err(|error| complain(error.as_ref())) else {
         return WRONG.into();
     };
-    let Some(config) = read(&serve::source(options)) else {
+    let Some(config) = read_config(&serve::source(options)) else {
         return WRONG.into();
     };
     let url = flags.prometheus.as_ref().or(config.prometheus.as_ref());
@@ -36,7 +36,7 @@ pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
             }
             _ => {
                 print(&list::table(&source)?);
-                review::all(&source, url, &config).await
+                review::remarks(&source, url, &config).await
             }
         }
     });
@@ -72,9 +72,7 @@ async fn apply(
     let folder = &std::path::absolute(folder)?
         .components()
         .collect::<std::path::PathBuf>();
-    let api = url
-        .map(|url| prometheus::connect(url, config))
-        .transpose()?;
+    let api = url.map(|url| prometheus::api_at(url, config)).transpose()?;
     let files = source.rule_files()?;
     print(&list::changes(source)?);
     print(&folder::write(folder, &files, force)?);

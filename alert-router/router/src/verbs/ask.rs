@@ -7,20 +7,20 @@ use gjallarhorn_service::runtime;
 use url::form_urlencoded::Serializer;
 
 use super::cli::Options;
-use super::{WRONG, local, read, report, serve};
+use super::{WRONG, local, read_config, report, serve};
 use crate::pages::close;
 use crate::pages::login::CODE_PATH;
 
 /// Sends a request, and prints the answer.
 pub(super) fn post(options: &Options, path: &str, query: &[(&str, &str)]) -> ExitCode {
-    let Some(config) = read(&serve::source(options)) else {
+    let Some(config) = read_config(&serve::source(options)) else {
         return WRONG.into();
     };
     let path = format!(
         "{path}?{}",
         Serializer::new(String::new()).extend_pairs(query).finish()
     );
-    report(runtime::block_on(local::ask(
+    report(runtime::block_on(local::answer(
         options.web_config.as_deref(),
         &config,
         Method::POST,

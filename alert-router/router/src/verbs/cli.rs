@@ -8,7 +8,10 @@ use gjallarhorn_service::log;
 
 use crate::config::TargetFlags;
 
-const EXAMPLES: &str = "\
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::verbs::{Cli, Verb};
+
+pub(crate) const EXAMPLES: &str = "\
 Examples:
   gjallarhorn-router                                  receive alerts on 127.0.0.1:19193 and send them to the targets
   sudo gjallarhorn-router setup odin pi-2 pi-3        monitor these hosts from this machine: sets up Prometheus,
@@ -45,13 +48,13 @@ Exit codes: 0 done, 1 something failed, 2 wrong flags or a bad configuration fil
 /// without losing one.
 #[derive(Debug, Parser)]
 #[command(name = "gjallarhorn-router", version = VERSION, after_help = EXAMPLES, max_term_width = 100)]
-pub struct Cli {
+pub(crate) struct CommandLine {
     /// What to do.
     #[command(subcommand)]
-    pub verb: Option<Verb>,
+    pub(crate) verb: Option<Command>,
     /// Flags of every verb.
     #[command(flatten)]
-    pub options: Options,
+    pub(crate) options: Options,
 }
 
 /// Flags that every verb takes.
@@ -91,7 +94,7 @@ pub struct Options {
 /// What to do.
 #[derive(Clone, Debug, Subcommand)]
 #[expect(clippy::large_enum_variant, reason = "a process has one")]
-pub enum Verb {
+pub(crate) enum Command {
     /// Receive alerts and send them to the targets; this is also what runs without a command
     Serve,
     /// Set up this machine to monitor the hosts that you name, and send a test alert. Without
@@ -115,6 +118,16 @@ pub enum Verb {
     /// is reported as "not checked". Exit code 0 if nothing failed, 1 if something did, 2 if the
     /// file is bad.
     Check(CheckOptions),
+    /// Show the hosts and their versions, the open alerts, and when alerts were last proven to
+    /// arrive
+    ///
+    /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers and
+    /// runs with the file, even while alerts are open.
+    Status {
+        /// Print JSON
+        #[arg(long)]
+        json: bool,
+    },
     /// Show what happened to an alert: when it was received, what was decided, and each attempt to
     /// send it
     ///
@@ -198,32 +211,6 @@ pub enum Verb {
     Dashboards(Destination),
     /// Print the JSON Schema of the configuration file, for an editor
     Schema,
-    /// Print the completions for a shell
-    #[command(hide = true)]
-    Completions {
-        /// The shell
-        shell: clap_complete::Shell,
-    },
-    /// Print the man page
-    #[command(hide = true)]
-    Man,
-}
-
-// `Verb` was released as an exhaustive enum, so newer verbs are here. A doc comment would replace
-// the text of `--help`.
-#[derive(Clone, Debug, Subcommand)]
-pub(super) enum NewerVerb {
-    /// Show the hosts and their versions, the open alerts, and when alerts were last proven to
-    /// arrive
-    ///
-    /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers and
-    /// runs with the file, even while alerts are open.
-    #[command(display_order = 2)]
-    Status {
-        /// Print JSON
-        #[arg(long)]
-        json: bool,
-    },
     /// Make the running router apply its file; exit code 1 if it refuses
     ///
     /// `systemctl reload gjallarhorn-router` runs this.
@@ -236,12 +223,21 @@ pub(super) enum NewerVerb {
         #[arg(value_name = "NAME", required = true)]
         sets: Vec<String>,
     },
+    /// Print the completions for a shell
+    #[command(hide = true)]
+    Completions {
+        /// The shell
+        shell: clap_complete::Shell,
+    },
+    /// Print the man page
+    #[command(hide = true)]
+    Man,
 }
 
-/// The whole command line: [`Cli`], and the verbs that are newer than [`Verb`].
+/// The whole command line.
 #[must_use]
 pub fn command() -> clap::Command {
-    NewerVerb::augment_subcommands(Cli::command())
+    CommandLine::command()
 }
 
 /// Flags of `alerts`.

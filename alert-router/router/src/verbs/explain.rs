@@ -9,7 +9,7 @@ use crate::ledger;
 /// Explains an alert, or what went wrong lately.
 #[must_use]
 pub fn run(options: &Options, what: Option<&str>) -> ExitCode {
-    let config = match serve::source(options).read() {
+    let config = match serve::source(options).config() {
         Ok(config) => config,
         Err(error) => {
             complain(error.as_ref());

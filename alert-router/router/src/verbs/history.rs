@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use gjallarhorn_service::clock::Timestamp as Reading;
 
 use super::cli::Options;
-use super::{FAILED, WRONG, complain, print, read, serve};
+use super::{FAILED, WRONG, complain, print, read_config, serve};
 use crate::ledger::history::{episodes, frequent, text};
 
 const DAY_MS: i64 = 24 * 3_600_000;
@@ -15,7 +15,7 @@ const MOST: usize = 200;
 /// Prints the alerts of the last `days` days.
 #[must_use]
 pub fn run(options: &Options, days: u16) -> ExitCode {
-    let Some(config) = read(&serve::source(options)) else {
+    let Some(config) = read_config(&serve::source(options)) else {
         return WRONG.into();
     };
     let now = i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX);

@@ -8,19 +8,21 @@ use gjallarhorn_service::http::WebConfig;
 
 use crate::arrivals::Report;
 use crate::auth::Authentication;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::endpoint::SENDERS_PATH;
-use crate::names::local_address;
 use crate::pages::access::{LOCAL_HEADER, local_proof};
 use crate::pages::signed::Key;
 use crate::secrets::Credentials;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::verbs::{address, ask, connect, senders};
 
 /// The URL of the router on this machine, and a client for it. With TLS, the client accepts only
 /// the certificate that the router uses.
 ///
 /// # Errors
 /// The file with the certificate cannot be read.
-pub fn connect(web_config: Option<&Path>, config: &Config) -> Result<(Client, String)> {
+pub(crate) fn client(web_config: Option<&Path>, config: &Config) -> Result<(Client, String)> {
     let certificate =
         WebConfig::find(web_config)?.and_then(|file| file.certificate().map(<[u8]>::to_vec));
     let scheme = if certificate.is_some() {
@@ -36,7 +38,7 @@ pub fn connect(web_config: Option<&Path>, config: &Config) -> Result<(Client, St
     };
     Ok((
         Client::new(settings)?,
-        format!("{scheme}://{}", address(config)),
+        format!("{scheme}://{}", config.local_address()),
     ))
 }
 
@@ -45,7 +47,7 @@ pub fn connect(web_config: Option<&Path>, config: &Config) -> Result<(Client, St
 ///
 /// # Errors
 /// The token cannot be read, the router does not answer, or it refuses the request.
-pub async fn ask(
+pub(crate) async fn answer(
     web_config: Option<&Path>,
     config: &Config,
     method: Method,
@@ -83,7 +85,7 @@ pub(super) async fn request(
             .collect::<Vec<_>>(),
         &[],
     )?;
-    let (client, url) = connect(web_config, config)?;
+    let (client, url) = client(web_config, config)?;
     let mut request = Request::new(method, &format!("{url}{path}"))
         .context("this cannot be sent to the router")?;
     if let Some(authorization) = Authentication::new(endpoint, credentials.secrets).header() {
@@ -103,19 +105,8 @@ pub(super) async fn request(
 /// Asks the running router which webhooks have arrived.
 ///
 /// # Errors
-/// As [`ask`].
-pub async fn senders(web_config: Option<&Path>, config: &Config) -> Result<Report> {
-    let answer = ask(web_config, config, Method::GET, SENDERS_PATH).await?;
+/// As [`answer`].
+pub(crate) async fn arrivals(web_config: Option<&Path>, config: &Config) -> Result<Report> {
+    let answer = answer(web_config, config, Method::GET, SENDERS_PATH).await?;
     serde_json::from_str(&answer).context("another program answers at the router's address")
-}
-
-/// The address and port at which the router can be reached on this machine.
-#[must_use]
-pub fn address(config: &Config) -> String {
-    let address = config
-        .listen
-        .first()
-        .map_or("127.0.0.1:19193", String::as_str);
-    let (host, port) = address.rsplit_once(':').unwrap_or((address, "19193"));
-    local_address(host, port)
 }

@@ -10,7 +10,7 @@ pub mod local;
 pub mod maintenance;
 mod pods;
 mod prometheus_version;
-mod receiver;
+pub(crate) mod receiver;
 pub mod render;
 mod running;
 pub mod send_test;
@@ -25,10 +25,13 @@ use std::process::ExitCode;
 use clap::FromArgMatches as _;
 use clap_complete::Shell;
 
-use crate::config::{Config, File};
+use crate::config::file::Config;
 use crate::serve::reload::Source;
 pub use crate::terminal::print;
-use cli::{Cli, NewerVerb, Options, Verb};
+use cli::{Command, CommandLine, Options};
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::verbs::{read, run};
 
 /// Something failed.
 pub const FAILED: u8 = 1;
@@ -40,52 +43,44 @@ pub const WRONG: u8 = 2;
 /// # Errors
 /// They are those of another command.
 pub fn run_matches(matches: &clap::ArgMatches) -> Result<ExitCode, clap::Error> {
-    let Ok(verb) = NewerVerb::from_arg_matches(matches) else {
-        return Cli::from_arg_matches(matches).map(run);
-    };
-    let options = Options {
-        allow_unauthenticated: true,
-        ..Options::from_arg_matches(matches)?
-    };
-    Ok(match verb {
-        NewerVerb::Status { json } => status::run(&options, json),
-        NewerVerb::Reload => running::reload(&options),
-        NewerVerb::ReplaceStuckPods { sets } => stuck_pods::run(&options, &sets),
-    })
+    let line = CommandLine::from_arg_matches(matches)?;
+    Ok(run_command(line.verb, line.options))
 }
 
 /// Does what was asked.
-#[must_use]
-pub fn run(mut cli: Cli) -> ExitCode {
-    let verb = cli.verb.take().unwrap_or(Verb::Serve);
+pub(crate) fn run_command(verb: Option<Command>, mut options: Options) -> ExitCode {
+    let verb = verb.unwrap_or(Command::Serve);
     // Only these are about who may connect. The others also work beside a router that was started
     // with this flag.
-    cli.options.allow_unauthenticated |=
-        !matches!(verb, Verb::Serve | Verb::Check(_) | Verb::Setup(_));
+    options.allow_unauthenticated |=
+        !matches!(verb, Command::Serve | Command::Check(_) | Command::Setup(_));
     match verb {
-        Verb::Serve => serve::run(&cli.options),
-        Verb::Setup(flags) => setup::run(&cli.options, &flags),
-        Verb::Check(flags) => check::run(&cli.options, &flags),
-        Verb::Explain { what } => explain::run(&cli.options, what.as_deref()),
-        Verb::History { days } => history::run(&cli.options, days),
-        Verb::Maintenance { host, time } => maintenance::run(&cli.options, &host, &time),
-        Verb::Close { what, all } => ask::close(&cli.options, &what, all),
-        Verb::Login => ask::login(&cli.options),
-        Verb::Render {
+        Command::Serve => serve::run(&options),
+        Command::Setup(flags) => setup::run(&options, &flags),
+        Command::Check(flags) => check::run(&options, &flags),
+        Command::Status { json } => status::run(&options, json),
+        Command::Explain { what } => explain::run(&options, what.as_deref()),
+        Command::History { days } => history::run(&options, days),
+        Command::Maintenance { host, time } => maintenance::run(&options, &host, &time),
+        Command::Close { what, all } => ask::close(&options, &what, all),
+        Command::Login => ask::login(&options),
+        Command::Render {
             fixture,
             target,
             source,
         } => render::run(&fixture, target, &source),
-        Verb::SendTest { targets } => send_test::run(&cli.options, &targets),
-        Verb::Alerts(flags) => alerts::run(&cli.options, &flags),
-        Verb::Rules(to) if to.is_plain() => alerts::write_plain(&cli.options, &to),
-        Verb::Rules(to) => report(to.write_rules()),
-        Verb::Dashboards(to) => report(to.write_dashboards()),
-        Verb::Completions { shell } => completions(shell),
-        Verb::Schema => report(Ok(gjallarhorn_service::config::schema::<File>(
+        Command::SendTest { targets } => send_test::run(&options, &targets),
+        Command::Alerts(flags) => alerts::run(&options, &flags),
+        Command::Rules(to) if to.is_plain() => alerts::write_plain(&options, &to),
+        Command::Rules(to) => report(to.write_rules()),
+        Command::Dashboards(to) => report(to.write_dashboards()),
+        Command::Completions { shell } => completions(shell),
+        Command::Schema => report(Ok(gjallarhorn_service::config::schema::<Config>(
             "gjallarhorn-router",
         ))),
-        Verb::Man => man_page(),
+        Command::Reload => running::reload(&options),
+        Command::ReplaceStuckPods { sets } => stuck_pods::run(&options, &sets),
+        Command::Man => man_page(),
     }
 }
 
@@ -102,9 +97,11 @@ fn report(outcome: anyhow::Result<String>) -> ExitCode {
 }
 
 /// Reads the configuration. `None` if it is invalid, after printing why.
-#[must_use]
-pub fn read(source: &Source) -> Option<Config> {
-    source.read().map_err(|error| complain(error.as_ref())).ok()
+pub(crate) fn read_config(source: &Source) -> Option<Config> {
+    source
+        .config()
+        .map_err(|error| complain(error.as_ref()))
+        .ok()
 }
 
 /// Prints an error and everything behind it on one line.

@@ -3,16 +3,13 @@
 
 use std::net::{Ipv4Addr, UdpSocket};
 
-use super::local;
-use crate::config::Config;
-use crate::pages::access::is_open;
+use crate::config::file::Config;
 
 /// Where Alertmanager finds its copy of the token.
 pub(super) const TOKEN_FILE: &str = "/etc/alertmanager/gjallarhorn-token";
 
 /// Route and receiver for this router, as in `deploy/alertmanager/alertmanager.yml`.
-#[must_use]
-pub fn receiver(config: &Config) -> String {
+pub(crate) fn route_and_receiver(config: &Config) -> String {
     let url = url(config);
     format!(
         "route:
@@ -33,8 +30,8 @@ receivers:
 
 /// The URL at which other machines reach the router, or this one if it listens only here.
 pub(super) fn url(config: &Config) -> String {
-    let local = format!("http://{}", local::address(config));
-    match outgoing_address().filter(|_| is_open(config)) {
+    let local = format!("http://{}", config.local_address());
+    match outgoing_address().filter(|_| config.is_open()) {
         Some(address) => local.replace("//127.0.0.1:", &format!("//{address}:")),
         None => local,
     }

@@ -11,7 +11,7 @@ use nix::unistd::Pid;
 
 use super::cli::Options;
 use super::{local, report, serve, system};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::installation::COMMANDS;
 use crate::serve::last_good;
 use crate::serve::reload::Content;
@@ -70,7 +70,7 @@ pub(super) fn compare(options: &Options) -> Verdict {
 
 fn ask(options: &Options, config: &Config) -> Result<Running> {
     let web_config = options.web_config.as_deref();
-    let answer = runtime::block_on(local::ask(web_config, config, Method::GET, PATH))?;
+    let answer = runtime::block_on(local::answer(web_config, config, Method::GET, PATH))?;
     Ok(serde_json::from_str(&answer)?)
 }
 

@@ -13,11 +13,14 @@ use serde_json::json;
 
 use super::cli::Options;
 use super::running::Verdict;
-use super::{FAILED, WRONG, complain, print, read, running, serve};
-use crate::config::Config;
+use super::{FAILED, WRONG, complain, print, read_config, running, serve};
+use crate::config::file::Config;
 use crate::secrets::Credentials;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::targets::TestMessage;
+
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::verbs::send;
 
 /// Between two messages: well inside Discord's five in two seconds, and apart for the ear.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -32,7 +35,7 @@ are active on a desktop.
 #[must_use]
 pub fn run(options: &Options, targets: &[String]) -> ExitCode {
     let source = serve::source(options);
-    let Some(config) = read(&source) else {
+    let Some(config) = read_config(&source) else {
         return WRONG.into();
     };
     if config.remote_targets().next().is_none() {
@@ -45,14 +48,14 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
         print(&format!("Nothing was sent: {mistake}\n"));
         return FAILED.into();
     }
-    match runtime::block_on(async { send(&config, targets).await }) {
+    match runtime::block_on(async { send_tests(&config, targets).await }) {
         Ok(0) => {
             if verdict == Verdict::Unknown {
                 print("No running router has answered, so this has tested only the file.\n");
             }
             print(QUESTION);
-            let has_reactions = source.content().is_ok_and(|file| file.newer.reactions);
-            if has_reactions && let Err(error) = runtime::block_on(try_reactions(&config, targets))
+            if config.reactions
+                && let Err(error) = runtime::block_on(try_reactions(&config, targets))
             {
                 complain(error.as_ref());
                 return FAILED.into();
@@ -115,7 +118,7 @@ fn no_target(file: Option<&Path>) -> String {
 ///
 /// # Errors
 /// A secret cannot be read, or there is no such target.
-pub async fn send(config: &Config, wanted: &[String]) -> Result<usize> {
+pub(crate) async fn send_tests(config: &Config, wanted: &[String]) -> Result<usize> {
     let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
     let known: Vec<_> = config.remote_targets().collect();
     if let Some(unknown) = wanted

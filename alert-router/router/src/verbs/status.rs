@@ -9,12 +9,12 @@ use gjallarhorn_client::Method;
 use gjallarhorn_service::runtime;
 
 use super::cli::Options;
-use super::{FAILED, WRONG, local, read, report, running, serve};
+use super::{FAILED, WRONG, local, read_config, report, running, serve};
 use crate::pages::ago;
 use crate::pages::overview::{Host, Overview, PATH, State};
 
 pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
-    let Some(config) = read(&serve::source(options)) else {
+    let Some(config) = read_config(&serve::source(options)) else {
         return WRONG.into();
     };
     let mistake = running::compare(options).mistake();
@@ -35,7 +35,7 @@ pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
         Ok(text(&overview))
     };
     let web_config = options.web_config.as_deref();
-    let answer = runtime::block_on(local::ask(web_config, &config, Method::GET, PATH));
+    let answer = runtime::block_on(local::answer(web_config, &config, Method::GET, PATH));
     let code = report(answer.and_then(shown));
     if mistake.is_some() {
         return FAILED.into();

@@ -4,9 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result};
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, DeliveryId, Engine, Event, InhibitRule, Labels, Policy, Target,
-    TargetName, Timestamp, Webhook,
+    Alert, DecisionKind, DeliveryId, Engine, InhibitRule, Labels, Policy, Target, TargetName,
+    Timestamp, Webhook,
 };
 
 /// The alerts of one host.
@@ -73,7 +74,7 @@ pub fn explained<'a>(
         inhibit_rules: rules,
         ..Policy::default()
     });
-    engine.apply(Timestamp::default(), &engine.configured());
+    engine.apply_event(Timestamp::default(), &engine.event_for_policy());
     let (mut explained, mut by_fingerprint) = (BTreeSet::new(), BTreeMap::new());
     for labels in alerts {
         let fingerprint = format!("{labels:?}");
@@ -93,7 +94,7 @@ pub fn explained<'a>(
             delivery: DeliveryId::default(),
             webhook,
         };
-        for decision in engine.apply(Timestamp::from_secs(60), &event) {
+        for decision in engine.apply_event(Timestamp::from_secs(60), &event) {
             let alerts = decision
                 .alerts
                 .iter()

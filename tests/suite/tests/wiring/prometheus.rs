@@ -1,4 +1,8 @@
 //! Mistakes in Prometheus, and both servers behind TLS, a password and a path.
+#![expect(
+    deprecated,
+    reason = "the router exports only its released configuration"
+)]
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_engine::Timestamp;

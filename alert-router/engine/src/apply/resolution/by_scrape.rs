@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::apply::Context;
-use crate::learned::Learned;
 use crate::names::{AlertKey, AlertRef, GroupId};
-use crate::scrape::{Scrape, ScrapeQuestion};
+use crate::scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
 use crate::state::{State, TrackedAlert};
 
 /// The labels by which a scrape target is found. `namespace` alone leads to kube-state-metrics.
@@ -47,19 +46,21 @@ impl State {
             .collect()
     }
 
-    /// Applies whether Prometheus is asked, and what it has answered.
-    pub(crate) fn learn_scrapes(&mut self, context: &mut Context<'_>, learned: &Learned) {
-        if let Some(is_asked) = learned.asks_prometheus {
-            self.asks_prometheus = is_asked;
-            let waiting: BTreeSet<GroupId> = self
-                .scrape_questions()
-                .into_iter()
-                .map(|asked| asked.alert.group)
-                .collect();
-            self.review(context, &Vec::from_iter(waiting));
-        }
+    /// Applies whether Prometheus is asked.
+    pub(crate) fn set_asks_prometheus(&mut self, context: &mut Context<'_>, is_asked: bool) {
+        self.asks_prometheus = is_asked;
+        let waiting: BTreeSet<GroupId> = self
+            .scrape_questions()
+            .into_iter()
+            .map(|asked| asked.alert.group)
+            .collect();
+        self.review(context, &Vec::from_iter(waiting));
+    }
+
+    /// Applies what Prometheus has answered.
+    pub(crate) fn record_scrapes(&mut self, context: &mut Context<'_>, scrapes: &ScrapeAnswers) {
         let mut by_group: BTreeMap<&GroupId, BTreeMap<&AlertKey, Scrape>> = BTreeMap::new();
-        for (alert, answer) in &learned.scrapes {
+        for (alert, answer) in &scrapes.0 {
             by_group
                 .entry(&alert.group)
                 .or_default()

@@ -243,7 +243,7 @@ impl State {
     }
 
     /// The event for what the router has found, unless it changes nothing. See
-    /// [`crate::Engine::probed`].
+    /// [`crate::Engine::event_for_probe`].
     pub(crate) fn probed(
         &self,
         policy: &Policy,
@@ -280,7 +280,10 @@ impl State {
         if is_known {
             return None;
         }
-        Some(chain::event(name, found))
+        Some(Event::Probed {
+            source: name.to_owned(),
+            found,
+        })
     }
 
     /// Applies the event of [`State::probed`].

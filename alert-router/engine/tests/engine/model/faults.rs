@@ -10,10 +10,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, DeliveryId, Draft, Engine, Event, GroupId, Importance, InhibitRule,
-    Matcher, Next, Notification, Outcome, Policy, QuietHours, Reaction, ReactionChange, Severity,
-    Suppression, Timestamp,
+    Alert, DecisionKind, DeliveryId, Draft, GroupId, Importance, InhibitRule, Matcher, Next,
+    Notification, Outcome, Policy, QuietHours, Reaction, ReactionChange, Severity, Suppression,
+    Timestamp,
 };
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -148,12 +149,12 @@ impl House {
             missed: BTreeSet::new(),
             story: Vec::new(),
         };
-        house.apply(&house.journal.engine.configured());
+        house.apply(&house.journal.engine.event_for_policy());
         house.apply(
             &house
                 .journal
                 .engine
-                .read_reactions(vec![discord()])
+                .event_for_reaction_targets(vec![discord()])
                 .unwrap(),
         );
         house.prometheus.started = Some(START);
@@ -223,7 +224,7 @@ impl House {
             Step::RouterRestart => {
                 self.journal.checkpoint();
                 self.journal.restart();
-                self.apply(&self.journal.engine.configured());
+                self.apply(&self.journal.engine.event_for_policy());
             }
             Step::Silence(thing, minutes) => drop(
                 self.alertmanager
@@ -270,7 +271,9 @@ impl House {
         };
         self.muted.extend(self.posted[&message.id].clone());
         let new = message.new_reaction(Reaction::Silence, None);
-        self.apply(&Engine::reacted(ReactionChange::Added(new, Vec::new())));
+        self.apply(&Event::Reacted {
+            change: ReactionChange::Added(new, Vec::new()),
+        });
     }
 
     fn wait(&mut self, minutes: u64) {

@@ -1,6 +1,7 @@
 //! What a shell keeps on disk: every event, now and then a checkpoint.
 
-use gjallarhorn_engine::{Decision, Engine, Event, GroupId, Policy, Timestamp};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Decision, Engine, GroupId, Policy, Timestamp};
 
 pub(super) struct Journal {
     pub(super) engine: Engine,
@@ -21,7 +22,7 @@ impl Journal {
 
     pub(super) fn apply(&mut self, at: Timestamp, event: &Event) -> Vec<Decision> {
         self.events.push((at, event.clone()));
-        self.engine.apply(at, event)
+        self.engine.apply_event(at, event)
     }
 
     pub(super) fn checkpoint(&mut self) {
@@ -36,7 +37,7 @@ impl Journal {
             None => (0, Engine::new(self.policy.clone())),
         };
         for (at, event) in &self.events[from..] {
-            engine.apply(*at, event);
+            engine.apply_event(*at, event);
         }
         assert_eq!(
             text(&engine.checkpoint()),
@@ -50,7 +51,7 @@ impl Journal {
     pub(super) fn check_replay(&self) {
         let mut engine = Engine::new(self.policy.clone());
         for (at, event) in &self.events {
-            engine.apply(*at, event);
+            engine.apply_event(*at, event);
         }
         assert_eq!(text(&engine.checkpoint()), text(&self.engine.checkpoint()));
     }

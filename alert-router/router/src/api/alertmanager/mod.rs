@@ -16,7 +16,8 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::{Api, Asked};
-use crate::config::{Access, Config, PartnerRole};
+use crate::config::file::Config;
+use crate::config::{Access, PartnerRole};
 use crate::secrets::Credentials;
 pub(crate) use answer::Alert;
 pub use answer::{Answer, Group, Silence};
@@ -62,7 +63,10 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// A URL or the certificate is invalid.
-    pub fn of(config: &Config, credentials: &Credentials) -> Result<Option<Alertmanagers>> {
+    pub(crate) fn from_config(
+        config: &Config,
+        credentials: &Credentials,
+    ) -> Result<Option<Alertmanagers>> {
         let one_is_enough = config
             .partner
             .as_ref()

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use gjallarhorn_engine::{Engine, Event, GroupId, ReactionChange, Suppression};
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{GroupId, ReactionChange, Suppression};
 
 use super::find::Found;
 use crate::api::alertmanager::Alertmanagers;
@@ -49,7 +50,9 @@ pub(super) async fn press(
                 .as_ref()
                 .is_some_and(|live| live.muted_until.is_some())
             {
-                let unmuted = Engine::reacted(ReactionChange::Unmuted(group.clone()));
+                let unmuted = Event::Reacted {
+                    change: ReactionChange::Unmuted(group.clone()),
+                };
                 controls.events.submit(unmuted, Vec::new()).await?;
                 // A reaction needs no Alertmanager.
                 if alertmanagers.is_none() || found.is_own() {

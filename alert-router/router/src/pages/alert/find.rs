@@ -3,9 +3,10 @@
 
 use std::path::Path;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    AlertDetails, DeliveryId, Engine, Event, FiringGroup, GroupDetails, GroupId, Labels, Limits,
-    Policy, Timestamp, parse,
+    AlertDetails, DeliveryId, Engine, FiringGroup, GroupDetails, GroupId, Labels, Limits, Policy,
+    Timestamp, parse,
 };
 use gjallarhorn_service::http::Head;
 
@@ -185,7 +186,7 @@ fn described(body: &[u8]) -> Option<Vec<AlertDetails>> {
     let webhook = Box::new(parse(body, &Limits::default()).ok()?);
     let at = webhook.alerts.iter().map(|alert| alert.starts_at).max()?;
     let mut engine = Engine::new(Policy::default());
-    let decisions = engine.apply(
+    let decisions = engine.apply_event(
         at,
         &Event::Received {
             source: "ledger".into(),

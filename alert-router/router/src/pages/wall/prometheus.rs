@@ -8,7 +8,8 @@ use tokio::time::{Instant, timeout};
 
 use super::tiles::{Details, Tile, details, queries, tiles};
 use crate::api::{self, Api};
-use crate::config::{Access, Config};
+use crate::config::Access;
+use crate::config::file::Config;
 use crate::secrets::Credentials;
 
 /// How long an answer is shown before Prometheus is asked again.
@@ -50,7 +51,10 @@ impl Prometheus {
     ///
     /// # Errors
     /// The URL or the certificate is invalid.
-    pub fn of(config: &Config, credentials: &Credentials) -> Result<Option<Prometheus>, Error> {
+    pub(crate) fn from_config(
+        config: &Config,
+        credentials: &Credentials,
+    ) -> Result<Option<Prometheus>, Error> {
         let server = |url| Prometheus::with_access(url, &config.prometheus_access, credentials);
         config.prometheus.as_deref().map(server).transpose()
     }

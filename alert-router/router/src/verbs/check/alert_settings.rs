@@ -7,7 +7,7 @@ use gjallarhorn_service::runtime;
 use super::finding::{Finding, Kind};
 use crate::alerts::remark::{Remark, Verdict};
 use crate::alerts::{self, Source, review};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::verbs::cli::CheckOptions;
 
 /// Says nothing if there are no settings, and every host has data for its alerts.
@@ -21,7 +21,7 @@ pub(super) fn look(config: &Config, file: Option<&Path>, flags: &CheckOptions) -
         .as_ref()
         .or(config.prometheus.as_ref())
         .filter(|_| !flags.offline);
-    let remarks = runtime::block_on(async { review::all(&source, url, config).await });
+    let remarks = runtime::block_on(async { review::remarks(&source, url, config).await });
     let finding = |remark: Remark| {
         let kind = match remark.verdict {
             Verdict::InForce => Kind::Good,

@@ -14,7 +14,7 @@ use super::proof;
 use super::server::{Server, address};
 use super::{missing, prometheus, rules, scrapes, unscraped};
 use crate::arrivals::{Report, SenderReport};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::names::DEFAULT_SENDER;
 use crate::secrets::Credentials;
 use crate::verbs::cli::{CheckOptions, Options};
@@ -139,7 +139,7 @@ impl Chain<'_> {
     }
 
     async fn report(self) -> Result<Report> {
-        local::senders(self.options.web_config.as_deref(), self.config).await
+        local::arrivals(self.options.web_config.as_deref(), self.config).await
     }
 
     /// Judges one Alertmanager. If its Watchdog is missing but not yet late, waits for it.

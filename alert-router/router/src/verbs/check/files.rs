@@ -10,7 +10,7 @@ use nix::unistd::{AccessFlags, eaccess, geteuid};
 
 use super::finding::{Finding, Tally};
 use super::service_user::ServiceUser;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::serve::own_disk::{self, Condition};
 use crate::serve::reload::DEFAULT_FILE;
 

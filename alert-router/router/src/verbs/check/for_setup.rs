@@ -6,7 +6,7 @@ use gjallarhorn_service::runtime;
 use super::chain::Chain;
 use super::finding::{Kind, Tally};
 use super::services;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::secrets::Credentials;
 use crate::verbs::cli::{CheckOptions, Options};
 

@@ -10,9 +10,9 @@ use super::finding::{Finding, names, shown};
 use super::routing::is_endpoint;
 use super::server::address;
 use crate::arrivals::{Refused, Report};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::names::{is_this_machine, without_port};
-use crate::verbs::receiver::receiver;
+use crate::verbs::receiver::route_and_receiver;
 
 /// All that is known.
 #[derive(Clone, Copy, Debug)]
@@ -115,7 +115,7 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
 pub(super) fn no_receiver(config: &Config, what: &str) -> Finding {
     let advice =
         "Put this into alertmanager.yml, in place of its `route` and `receivers`, and reload it:";
-    Finding::of_setup(what, "", advice, receiver(config))
+    Finding::of_setup(what, "", advice, route_and_receiver(config))
 }
 
 /// Whether `HOST:PORT` has a port on which the router listens.
@@ -153,7 +153,7 @@ fn wrong_url(config: &Config, url: &str) -> Option<String> {
 }
 
 fn url_line(config: &Config) -> String {
-    receiver(config)
+    route_and_receiver(config)
         .lines()
         .map(str::trim)
         .find(|line| line.starts_with("- url:"))

@@ -37,8 +37,9 @@ use gjallarhorn_service::secret::environment;
 use nix::sys::statfs::{FsType, statfs};
 
 use super::cli::{CheckOptions, Options};
-use super::{FAILED, WRONG, complain, print, read, running, serve, setup};
-use crate::config::{Access, Config};
+use super::{FAILED, WRONG, complain, print, read_config, running, serve, setup};
+use crate::config::Access;
+use crate::config::file::Config;
 use crate::pages;
 use crate::secrets::Credentials;
 use crate::serve::heartbeat;
@@ -59,7 +60,7 @@ is enough";
 #[must_use]
 pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     let source = serve::source(options);
-    let Some(config) = read(&source) else {
+    let Some(config) = read_config(&source) else {
         return WRONG.into();
     };
     print(&match source.file() {
@@ -71,7 +72,7 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
         ..Tally::default()
     };
     let mut warnings = source.warnings();
-    warnings.extend(pages::access::warnings(
+    warnings.extend(pages::access::read_risks(
         &config,
         options.web_config.as_deref(),
     ));

@@ -4,7 +4,8 @@ use gjallarhorn_text::duration::rounded;
 
 use super::finding::{Finding, names, shown};
 use crate::arrivals::Report;
-use crate::config::{Config, Partner};
+use crate::config::Partner;
+use crate::config::file::Config;
 use crate::endpoint::SENDERS_PATH;
 use crate::partner::client::PartnerClient;
 use crate::partner::endpoint::Body;
@@ -21,7 +22,7 @@ pub(super) async fn look(config: &Config, credentials: &Credentials) -> Vec<Find
     let Some(partner) = &config.partner else {
         return Vec::new();
     };
-    let client = match PartnerClient::new(partner, config, credentials) {
+    let client = match PartnerClient::from_config(partner, config, credentials) {
         Ok(client) => client,
         Err(error) => return vec![error.into()],
     };

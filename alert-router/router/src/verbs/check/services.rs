@@ -2,7 +2,8 @@
 //! do with them.
 
 use super::finding::{Finding, Kind};
-use crate::config::{Config, PartnerRole};
+use crate::config::PartnerRole;
+use crate::config::file::Config;
 use crate::names::{host_of, is_this_machine, port_of, short, without_port};
 use crate::verbs::system::{
     ALERTMANAGER_UNITS, CommandLine, NODE_EXPORTER_UNITS, PROMETHEUS_UNITS, Unit, hostname,

@@ -1,8 +1,7 @@
 //! What Alertmanager needs to send its alerts to this router.
 
-use crate::config::Config;
-use crate::pages::access::is_open;
-use crate::verbs::receiver::{TOKEN_FILE, receiver, url};
+use crate::config::file::Config;
+use crate::verbs::receiver::{TOKEN_FILE, route_and_receiver, url};
 
 /// The commands and the text for `alertmanager.yml`.
 #[must_use]
@@ -14,7 +13,7 @@ pub(super) fn instructions(config: &Config) -> String {
         .map(ToString::to_string)
         .unwrap_or_default();
     let install = "sudo install -D -m 640 -g prometheus";
-    let give = if is_open(config) {
+    let give = if config.is_open() {
         format!(
             "1. On its machine, run this, paste what `sudo cat {token}` prints here, then press Enter and Ctrl-D:\n\n   \
              {install} /dev/stdin {TOKEN_FILE}"
@@ -35,7 +34,7 @@ pub(super) fn instructions(config: &Config) -> String {
          3. Add this job to `scrape_configs` in prometheus.yml, and reload Prometheus:\n\n{}\n\
          4. See whether every alert will arrive:\n\n   \
          sudo gjallarhorn-router check{servers}\n",
-        receiver(config),
+        route_and_receiver(config),
         scrape_job(config)
     )
 }

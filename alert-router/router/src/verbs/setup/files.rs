@@ -12,9 +12,9 @@ use nix::unistd::Group;
 use ring::rand::{SecureRandom as _, SystemRandom};
 use serde::{Deserialize, Serialize};
 
-use super::offers;
-use crate::config::edit::{Edited, Left, edit};
-use crate::config::{self, Config};
+use crate::config;
+use crate::config::edit::{Edited, Left, change};
+use crate::config::file::Config;
 use crate::serve::reload::Source;
 use crate::targets::setup::Setup;
 use crate::verbs::print;
@@ -51,7 +51,7 @@ pub(super) fn config(path: &Path) -> Result<Config> {
         path,
         ..Source::default()
     }
-    .read()
+    .config()
     .map_err(|error| anyhow!("{error}"))
 }
 
@@ -126,7 +126,7 @@ pub(super) fn changes(
             "nothing was changed: no target for alerts was named. Discord, mail, ntfy, Slack or Telegram is needed"
         );
     }
-    if let Some(complaint) = config::check(new, false).first() {
+    if let Some(complaint) = config::complaints(new, false).first() {
         bail!("{complaint}");
     }
     let secret = |path: &Path, about, secret: &Secret| {
@@ -149,10 +149,7 @@ pub(super) fn changes(
             )?);
         }
     }
-    let mut edited = edit(disk::read(path)?.as_deref().unwrap_or(HEADER), old, new);
-    for line in &setup.added_lines {
-        edited.text = offers::add(&edited.text, line)?;
-    }
+    let edited = change(disk::read(path)?.as_deref().unwrap_or(HEADER), old, new);
     files.push(config_file(path, Some(edited.text.clone()))?);
     Ok((plan::needed(files), edited))
 }

@@ -3,7 +3,7 @@
 use anyhow::{Result, bail};
 use gjallarhorn_service::secret::Secret;
 
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::targets::setup::{Kind as _, Setup};
 use crate::terminal::{ask, ask_secret, print};
 

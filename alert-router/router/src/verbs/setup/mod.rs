@@ -30,10 +30,11 @@ pub use gjallarhorn_setup::yaml;
 use gjallarhorn_setup::{apply, disk, show};
 
 use super::cli::{Options, SetupOptions};
-pub use super::receiver::receiver;
 use super::{FAILED, WRONG, complain, print, send_test, serve, system};
-use crate::config::Config;
-use crate::config::edit::{edit, without_own_sections};
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::verbs::receiver;
+use crate::config::edit::{change, without_sections_of_setup};
+use crate::config::file::Config;
 use crate::serve::reload::{DEFAULT_FILE, Source};
 use crate::targets::setup::Setup;
 use crate::terminal::ask_yes;
@@ -60,7 +61,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         path: Some(path.clone()).filter(|path| path.exists()),
         ..Source::default()
     };
-    let old = match source.read() {
+    let old = match source.config() {
         Ok(config) => config,
         Err(error) => {
             complain(error.as_ref());
@@ -120,19 +121,16 @@ fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> R
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let (mut new, mut setup) = (
-        old.clone(),
-        Setup {
-            asks: !flags.yes,
-            secrets: Vec::new(),
-            folder,
-            typed: None,
-            added_lines: Vec::new(),
-        },
-    );
+    let mut new = old.clone();
+    let mut setup = Setup {
+        asks: !flags.yes,
+        secrets: Vec::new(),
+        folder,
+        typed: None,
+    };
     questions::ask_all(&mut new, &mut setup, options, flags)?;
     if setup.asks {
-        setup.added_lines = offers::ask(path, &new)?;
+        offers::ask(path, &mut new)?;
     }
     let (changes, edited) = files::changes(path, old, &new, &setup)?;
     if !carry_out(path, &changes, flags)? {
@@ -153,8 +151,8 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
 
 fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
     let text = disk::read(path)?.unwrap_or_default();
-    let kept = without_own_sections(&text, old);
-    let edited = edit(&text, old, &kept);
+    let kept = without_sections_of_setup(&text, old);
+    let edited = change(&text, old, &kept);
     let rest = Some(offers::remove(&edited.text)).filter(|rest| rest != HEADER && path.exists());
     let mut changes = vec![files::config_file(path, rest)?];
     let in_use = kept.secret_files();
@@ -233,12 +231,12 @@ fn ring(path: &Path, flags: &SetupOptions) -> Result<()> {
         ..Options::default()
     };
     let config = serve::source(&options)
-        .read()
+        .config()
         .map_err(|error| anyhow::anyhow!("{error}"))?;
     print(
         "\nThree test messages are on their way: info, warning, critical. The last one must ring on a locked phone.\n",
     );
-    let failed = runtime::block_on(async { send_test::send(&config, &[]).await })?;
+    let failed = runtime::block_on(async { send_test::send_tests(&config, &[]).await })?;
     if failed > 0 {
         bail!("{failed} test messages were not delivered");
     }

@@ -1,67 +1,55 @@
-//! The questions about reactions and the weekly report, and the lines that a yes adds to the
-//! configuration.
+//! The questions about reactions and the weekly report.
 
 use std::io::{IsTerminal as _, stdin};
 use std::path::Path;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 use gjallarhorn_service::config::parse;
 use gjallarhorn_setup::{disk, yaml};
 
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::terminal::{ask_yes, print};
 
-const REACTIONS: &str = "reactions: true\n";
 const ABOUT_REACTIONS: &str = "\
 Away from home, you can react to an alert in Discord: 👀 pauses its reminders for a day, and 🔕 mutes it until it is fixed.
 Everybody who can react in the channel can then mute alerts. Turn reactions on?";
-/// How the line of the weekly report begins.
-const WEEKLY: &str = "weekly_report: [";
 const ABOUT_WEEKLY: &str = "\
 A weekly report says what is open or muted, what rang, and whether everything was watched. It does not ring.
 Send the weekly report?";
 
-/// Asks about each key that the file lacks, and returns the lines to add.
-pub(super) fn ask(path: &Path, config: &Config) -> Result<Vec<String>> {
-    let mut lines = Vec::new();
+/// Asks about each key that the file lacks.
+pub(super) fn ask(path: &Path, config: &mut Config) -> Result<()> {
     // Answers from a pipe were written without these questions.
     if !stdin().is_terminal() {
-        return Ok(lines);
+        return Ok(());
     }
     let text = disk::read(path)?.unwrap_or_default();
+    // The parser refuses a key that is given twice, and a file whose layout takes no new line.
+    let can_add = |line| {
+        yaml::with_keys(&text, &[], line).is_some_and(|added| parse::<Config>("", &added).is_ok())
+    };
     if !config.discord.is_empty()
-        && add(&text, REACTIONS).is_ok()
+        && can_add("reactions: true\n")
         && ask_yes(ABOUT_REACTIONS, false)?
     {
         print("After the setup, try them with: sudo gjallarhorn-router send-test\n");
-        lines.push(REACTIONS.to_owned());
+        config.reactions = true;
     }
     let recipients = config.mail.iter().flat_map(|mail| mail.to.keys());
-    if let Some(target) = config.discord.keys().chain(recipients).next() {
-        let line = format!("{WEEKLY}{}]\n", yaml::quoted(target));
-        if add(&text, &line).is_ok() && ask_yes(ABOUT_WEEKLY, true)? {
-            lines.push(line);
-        }
-    }
-    Ok(lines)
-}
-
-/// The text with a line. The parser refuses a key that is given twice.
-pub(super) fn add(text: &str, line: &str) -> Result<String> {
-    if let Some(added) = yaml::with_keys(text, &[], line)
-        && parse::<Config>("", &added).is_ok()
+    if let Some(target) = config.discord.keys().chain(recipients).next()
+        && can_add("weekly_report: []\n")
+        && ask_yes(ABOUT_WEEKLY, true)?
     {
-        return Ok(added);
+        config.weekly_report = vec![target.clone()];
     }
-    bail!("`{}` cannot be added to the configuration", line.trim_end())
+    Ok(())
 }
 
-/// The text without these lines.
+/// The text without the line of the weekly report. Even one that a person wrote must go with the
+/// targets that it names.
 pub(super) fn remove(text: &str) -> String {
-    let is_added = |line: &str| {
-        line == REACTIONS.trim_end() || (line.starts_with(WEEKLY) && line.ends_with(']'))
-    };
+    let is_report = |line: &str| line.starts_with("weekly_report: [") && line.ends_with(']');
     text.split_inclusive('\n')
-        .filter(|line| !is_added(line.trim_end()))
+        .filter(|line| !is_report(line.trim_end()))
         .collect()
 }

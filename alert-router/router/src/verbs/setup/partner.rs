@@ -3,7 +3,8 @@
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::config::{Config, Partner, PartnerRole};
+use crate::config::file::Config;
+use crate::config::{Partner, PartnerRole};
 use crate::names::{host_of, is_host, is_this_machine};
 use crate::targets::setup::{Given, Setup};
 use crate::terminal::ask_secret;

@@ -4,8 +4,8 @@ use anyhow::{Result, bail};
 use gjallarhorn_service::runtime;
 
 use super::{partner, servers};
-use crate::config::{Config, Heartbeat};
-use crate::pages::access::{is_open, is_reachable};
+use crate::config::Heartbeat;
+use crate::config::file::Config;
 use crate::serve::heartbeat;
 use crate::targets::setup::{Given, Setup};
 use crate::terminal::{ask_yes, print};
@@ -60,7 +60,7 @@ pub(super) fn ask_all(
         flags,
     )?;
     servers::find_all(config, asks)?;
-    if is_reachable(config) {
+    if config.is_reachable() {
         config.login.get_or_insert(true);
     }
     ask_heartbeat(config, setup, flags)
@@ -113,7 +113,7 @@ pub(super) fn listen(
     options: &Options,
     flags: &SetupOptions,
 ) -> Result<()> {
-    let is_open = is_open(config);
+    let is_open = config.is_open();
     if !options.listen.is_empty() {
         config.listen.clone_from(&options.listen);
     } else if setup.asks && ask_yes(OPEN, is_open)? != is_open {

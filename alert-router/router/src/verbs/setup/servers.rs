@@ -6,8 +6,8 @@ use gjallarhorn_client::Settings;
 use gjallarhorn_service::runtime;
 
 use crate::api::Api;
-use crate::config::{Access, Config};
-use crate::pages::access::is_open;
+use crate::config::Access;
+use crate::config::file::Config;
 use crate::secrets::Credentials;
 use crate::terminal::ask;
 use crate::verbs::print;
@@ -44,7 +44,7 @@ pub(super) fn find_all(config: &mut Config, ask: bool) -> Result<()> {
         config.alertmanagers.extend(find(&ALERTMANAGER, ask)?);
     }
     // A phone cannot reach a router that listens on its own machine only.
-    if config.external_url.is_none() && is_open(config) {
+    if config.external_url.is_none() && config.is_open() {
         let usual = url(config);
         config.external_url = if ask {
             optional("URL at which your phone reaches this router", &usual)?

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use gjallarhorn_client::{Method, Request};
 use gjallarhorn_service::runtime;
 
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::serve::last_good;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::verbs::cli::Options;
@@ -41,7 +41,7 @@ pub(super) fn restart(config: &Config) -> Result<()> {
         last_good::forget(config);
     }
     system::restart(UNIT)?;
-    let (client, url) = local::connect(None, config)?;
+    let (client, url) = local::client(None, config)?;
     let url = format!("{url}/-/ready");
     let ask = || {
         runtime::block_on(async {

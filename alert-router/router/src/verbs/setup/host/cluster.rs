@@ -1,7 +1,8 @@
 //! The second machine of a pair.
 
 use super::network;
-use crate::config::{Config, PartnerRole};
+use crate::config::PartnerRole;
+use crate::config::file::Config;
 use crate::names::{host_of, short};
 
 /// The other machine. Its servers are expected at their usual ports.

@@ -15,7 +15,8 @@ use url::Url;
 use super::program::{PROMETHEUS, Program};
 use super::{File, Reader, first_files, network, pair_access};
 use crate::api::prometheus_pages::{Answer, Page};
-use crate::config::{Access, Config};
+use crate::config::Access;
+use crate::config::file::Config;
 use crate::names::local_address;
 use crate::verbs::system::{CommandLine, Unit, until};
 

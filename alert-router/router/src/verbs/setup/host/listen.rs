@@ -17,7 +17,7 @@ use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{
     File, Kind, Reader, Record, alertmanager, network, pair_access, pair_secrets, ports, prometheus,
 };
-use crate::config::Config;
+use crate::config::file::Config;
 
 /// By this line a later run knows the servers that `setup` has installed.
 const MARK: &str = "# `gjallarhorn-router setup` has installed this server.";

@@ -13,9 +13,8 @@ use super::router_down::Direct;
 use super::targets::Targets;
 use super::{File, Reader, Record, network, record_file};
 use crate::alerts::FOLDER;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::names::{is_ip, port_of, without_port};
-use crate::pages::access::is_open;
 use crate::verbs::cli::SetupOptions;
 use crate::verbs::receiver;
 use crate::verbs::system::hostname;
@@ -53,7 +52,7 @@ pub(super) fn external_url(
         None => true,
     };
     let mut url = config.external_url.clone();
-    if is_own && is_open(config) && !url.as_deref().is_some_and(leads_here) {
+    if is_own && config.is_open() && !url.as_deref().is_some_and(leads_here) {
         url = Some(receiver::url(config).replace("//127.0.0.1:", &format!("//{}:", hostname())));
     }
     let note = if is_own { url.clone() } else { None };

@@ -47,7 +47,7 @@ use gjallarhorn_setup::show;
 use super::files::{File, Reader};
 use super::service;
 use crate::alerts;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::check::for_setup::warn_of_services;
@@ -82,6 +82,24 @@ pub(super) fn undo(config_file: &Path, config: &Config, flags: &SetupOptions) ->
     undo::run(config_file, config, flags)
 }
 
+/// The hosts that the flags name, each asked for its exporters.
+fn named_hosts(flags: &SetupOptions) -> Result<Vec<Host>> {
+    let mut hosts = hosts::check(&flags.hosts, flags.skip_check)?;
+    // Both machines of a pair monitor each other.
+    let is_named = |host: &Host| {
+        hosts
+            .iter()
+            .any(|named| network::is_same(&named.address, &host.address))
+    };
+    let partner = flags
+        .partner
+        .as_deref()
+        .and_then(hosts::if_it_answers)
+        .filter(|host| !is_named(host));
+    hosts.extend(partner);
+    Ok(hosts)
+}
+
 /// Sets it up, or changes its hosts. Without hosts, it only adds what is missing.
 pub(super) fn set_up(
     config_file: &Path,
@@ -104,19 +122,7 @@ pub(super) fn set_up(
     let is_restored = machine::adopt(&mut record);
     // Until a run has come to its end.
     let is_first = !record.is_loaded && flags.remove.is_empty();
-    let mut hosts = hosts::check(&flags.hosts, flags.skip_check)?;
-    // Both machines of a pair monitor each other.
-    let is_named = |host: &Host| {
-        hosts
-            .iter()
-            .any(|named| network::is_same(&named.address, &host.address))
-    };
-    let partner = flags
-        .partner
-        .as_deref()
-        .and_then(hosts::if_it_answers)
-        .filter(|host| !is_named(host));
-    hosts.extend(partner);
+    let mut hosts = named_hosts(flags)?;
     let missing = Missing::find(old, is_first, flags.partner.is_some())?;
     // A mistake in the settings stops it before anything is installed.
     alerts::Source::find(Path::new(alerts::SETTINGS))?;
@@ -128,7 +134,8 @@ pub(super) fn set_up(
         absent if flags.dry_run && absent.unit.pid.is_none() => Ok(absent),
         _ => Daemon::ready(program, old),
     };
-    let (prometheus, alertmanager) = (&find(&PROMETHEUS)?, &find(&ALERTMANAGER)?);
+    let prometheus = &find(&PROMETHEUS)?;
+    let alertmanager = &find(&ALERTMANAGER)?;
     router::connect(&mut new, prometheus, alertmanager)?;
     let targets = Targets::read(prometheus)?;
     hosts.extend(machine::own_host(

@@ -7,7 +7,8 @@ use anyhow::{Result, bail};
 use super::daemon::{BY_HAND, Daemon};
 use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{first_files, listen, network, ports};
-use crate::config::{Access, Config};
+use crate::config::Access;
+use crate::config::file::Config;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
 use crate::verbs::prometheus_version::{

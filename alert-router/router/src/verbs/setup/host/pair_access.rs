@@ -1,6 +1,7 @@
 //! How the router logs in to the Alertmanagers of a pair.
 
-use crate::config::{Access, BasicAuth, Config};
+use crate::config::file::Config;
+use crate::config::{Access, BasicAuth};
 
 /// The user of Alertmanager's API. Its password is the token.
 pub(super) const USER: &str = "gjallarhorn-pair";

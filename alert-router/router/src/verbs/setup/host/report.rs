@@ -9,7 +9,7 @@ use super::network;
 use super::targets::Targets;
 use crate::alerts::SETTINGS;
 use crate::api::prometheus_pages::{ActiveTargets, Target};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::names::{is_ip, short};
 use crate::terminal::print;
 use crate::verbs::system::{hostname, until};

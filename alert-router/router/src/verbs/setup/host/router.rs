@@ -10,9 +10,9 @@ use super::cluster::Other;
 use super::daemon::Daemon;
 use super::program::ALERTMANAGER;
 use super::{File, Record, alertmanager, machine, network, pair_access};
-use crate::config::{Access, Config, Sender};
+use crate::config::file::Config;
+use crate::config::{Access, Sender};
 use crate::names::{DEFAULT_SENDER, port_of};
-use crate::pages::access::{is_open, is_reachable};
 use crate::targets::setup::Setup;
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::setup::{files, first_target, offers, partner, questions};
@@ -30,20 +30,17 @@ pub(super) fn ask(
     record: &mut Record,
 ) -> Result<(Config, Setup)> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let (mut new, mut setup) = (
-        old.clone(),
-        Setup {
-            asks: false,
-            secrets: Vec::new(),
-            folder,
-            typed: None,
-            added_lines: Vec::new(),
-        },
-    );
+    let mut new = old.clone();
+    let mut setup = Setup {
+        asks: false,
+        secrets: Vec::new(),
+        folder,
+        typed: None,
+    };
     new.set_up_targets(&flags.target_flags(), &mut setup)?;
     if new.remote_targets().next().is_none() && !flags.yes {
         first_target::ask_until_set(&mut new, &mut setup)?;
-        setup.added_lines = offers::ask(path, &new)?;
+        offers::ask(path, &mut new)?;
     }
     questions::ask_heartbeat(&mut new, &mut setup, flags)?;
     partner::set(&mut new, &mut setup, flags)?;
@@ -51,7 +48,7 @@ pub(super) fn ask(
     // The buttons of a message and the wall are used from other machines. With an `external_url`,
     // there may be a proxy for that.
     if options.listen.is_empty()
-        && !is_open(old)
+        && !old.is_open()
         && (old.external_url.is_none() || flags.partner.is_some())
     {
         let port = new
@@ -61,7 +58,7 @@ pub(super) fn ask(
         new.listen = vec![format!(":{port}")];
     }
     new.external_url = machine::external_url(&new, flags, record);
-    if is_reachable(&new) && !is_reachable(old) {
+    if new.is_reachable() && !old.is_reachable() {
         new.login.get_or_insert(true);
     }
     // Before anything is installed.

@@ -12,7 +12,8 @@ use gjallarhorn_setup::yaml::quoted;
 
 use super::daemon::Daemon;
 use super::{File, Reader};
-use crate::config::{self, Config};
+use crate::config;
+use crate::config::file::Config;
 use crate::targets::discord::webhook_url::WebhookUrl;
 use crate::targets::mail::{Mail, Tls};
 use crate::targets::setup::Setup;
@@ -107,7 +108,7 @@ impl Direct {
 fn routed(config: &Config) -> Result<Vec<String>> {
     let labels = [("alertname", "RouterDown"), ("severity", "critical")];
     let labels = Labels::from(labels.map(|(name, value)| (name.to_owned(), value.to_owned())));
-    let routes = config::policy(config, Zone::default())?.matching_routes(&labels);
+    let routes = config::for_engine(config, Zone::default())?.matching_routes(&labels);
     let targets = routes.into_iter().flat_map(|route| route.targets);
     Ok(targets.map(|target| target.0).collect())
 }

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_service::http::WebConfig;
+use gjallarhorn_service::secret::Secret;
 use gjallarhorn_setup::{apply, plan, show};
 
 use super::cluster::Other;
@@ -21,12 +22,11 @@ use super::{QUESTION, Record, record_file};
 use super::{
     alertmanager, boot, grafana, listen, pair_access, pair_secrets, prometheus, report, router,
 };
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::targets::setup::Setup;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::check::for_setup::{mistakes_of_prometheus, warn_of_services};
 use crate::verbs::cli::{Options, SetupOptions};
-use crate::verbs::local;
 use crate::verbs::setup::{files, questions, service};
 use crate::verbs::system::{self, Unit};
 
@@ -67,27 +67,11 @@ impl Run<'_> {
         if self.is_restored {
             files = files::readable(files, self.config_file, self.new)?;
         }
-        let router = &local::address(self.new);
         let mut scraping = prometheus::Configuration::read(self.prometheus)?;
         let mut routing = alertmanager::Configuration::read(self.alertmanager)?;
 
-        let mut targets = Targets::read(self.prometheus)?;
-        targets.foreign = scraping.foreign_targets(&targets)?;
-        self.hosts.iter().for_each(|host| targets.add(host));
-        targets.add_servers(
-            router,
-            [
-                ("prometheus", self.prometheus),
-                ("alertmanager", self.alertmanager),
-            ],
-            self.is_first,
-        );
         let other = Other::of(self.new);
-        other.iter().for_each(|other| targets.add_other(other));
-        self.flags
-            .remove
-            .iter()
-            .try_for_each(|host| targets.remove(host))?;
+        let mut targets = self.targets(&scraping, other.as_ref())?;
         if pair_access::is_used(&self.new.alertmanager_access) {
             targets.use_password();
             let partner = other
@@ -117,27 +101,12 @@ impl Run<'_> {
             if !scraping.scrapes(list) && !list.is_empty() {
                 scraping.scrape(list, &targets.foreign)?;
             }
-            files.extend(
-                (!list.is_empty() || list.path.exists())
-                    .then(|| list.file())
-                    .transpose()?,
-            );
+            // A list that has lost its last host must be emptied.
+            if !list.is_empty() || list.path.exists() {
+                files.push(list.file()?);
+            }
         }
-        routing.route()?;
-        routing.exempt();
-        files.extend(routing.send_to(router, token.reveal())?);
-        let direct = Direct::of(self.new, Some(setup), self.alertmanager)?;
-        files.extend(routing.report_router(&direct, record)?);
-        if self.is_first && other.is_none() && !routing.reports_router() {
-            print(UNREPORTED);
-        }
-        if let Some(other) = &other {
-            routing.send_to_other(other)?;
-            files.extend(pair_secrets::certificates(
-                self.alertmanager,
-                token.reveal(),
-            )?);
-        }
+        files.extend(self.route_alerts(&mut routing, setup, &token, record)?);
         files.extend(listen::files(
             self.prometheus,
             self.alertmanager,
@@ -161,6 +130,59 @@ impl Run<'_> {
         files.sort_by_key(|file| (file.kind, file.reader));
         // On Debian both servers read the same copy of the token.
         Ok(plan::needed(files))
+    }
+
+    /// What Prometheus should scrape after this run.
+    fn targets(
+        self,
+        scraping: &prometheus::Configuration<'_>,
+        other: Option<&Other>,
+    ) -> Result<Targets> {
+        let mut targets = Targets::read(self.prometheus)?;
+        targets.foreign = scraping.foreign_targets(&targets)?;
+        self.hosts.iter().for_each(|host| targets.add(host));
+        targets.add_servers(
+            &self.new.local_address(),
+            [
+                ("prometheus", self.prometheus),
+                ("alertmanager", self.alertmanager),
+            ],
+            self.is_first,
+        );
+        other.iter().for_each(|other| targets.add_other(other));
+        self.flags
+            .remove
+            .iter()
+            .try_for_each(|host| targets.remove(host))?;
+        Ok(targets)
+    }
+
+    /// Makes Alertmanager send to the routers. Returns the files with the secrets that it needs.
+    fn route_alerts(
+        self,
+        routing: &mut alertmanager::Configuration<'_>,
+        setup: &Setup,
+        token: &Secret,
+        record: &Record,
+    ) -> Result<Vec<File>> {
+        let other = Other::of(self.new);
+        let mut files = Vec::new();
+        routing.route()?;
+        routing.exempt();
+        files.extend(routing.send_to(&self.new.local_address(), token.reveal())?);
+        let direct = Direct::of(self.new, Some(setup), self.alertmanager)?;
+        files.extend(routing.report_router(&direct, record)?);
+        if self.is_first && other.is_none() && !routing.reports_router() {
+            print(UNREPORTED);
+        }
+        if let Some(other) = &other {
+            routing.send_to_other(other)?;
+            files.extend(pair_secrets::certificates(
+                self.alertmanager,
+                token.reveal(),
+            )?);
+        }
+        Ok(files)
     }
 
     /// Makes Prometheus send its alerts to the Alertmanager of this machine, and to that of the

@@ -15,7 +15,7 @@ use super::cluster::Other;
 use super::daemon::Daemon;
 use super::{File, Kind, Reader};
 use crate::alerts::{FOLDER, LABEL};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::ledger::history::{Episode, episodes};
 use crate::terminal::print;
 use crate::verbs::system::{hostname, until};

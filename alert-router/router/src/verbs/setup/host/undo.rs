@@ -14,7 +14,7 @@ use super::grafana::DASHBOARDS;
 use super::reload::Services;
 use super::{File, Kind, QUESTION, Reader, Record, record_file, test_alert};
 use crate::alerts::FOLDER;
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
 

@@ -3,10 +3,12 @@
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{Context, apply};
+use super::Event;
+use crate::Engine;
+use crate::apply::{Context, apply};
 use crate::commands::Commands;
 use crate::decision::{Decision, DecisionLog};
-use crate::event::Event;
+use crate::event::Event as Current;
 use crate::notification::Notification;
 use crate::policy::Policy;
 use crate::state::{State, TargetState, format_1};
@@ -55,9 +57,16 @@ impl Format1Event {
     }
 }
 
+impl Engine {
+    /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because
+    /// the router that wrote it had none.
+    pub fn apply_format_1(&mut self, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
+        self.state.apply_format_1(&self.policy, at, event)
+    }
+}
+
 impl State {
-    /// Applies an event of format 1.
-    pub(crate) fn apply_format_1(
+    fn apply_format_1(
         &mut self,
         policy: &Policy,
         at: Timestamp,
@@ -70,18 +79,13 @@ impl State {
                 .or_insert_with(|| TargetState::new(at));
         }
         match event {
-            Format1Event::Current(Event::Started { notification }) => {
-                let mut notification = notification.clone();
-                self.align(policy, &mut notification);
-                apply(
-                    self,
-                    policy,
-                    &Commands::default(),
-                    at,
-                    &Event::Started { notification },
-                )
+            Format1Event::Current(event) => {
+                let mut event = Current::from(event.clone());
+                if let Current::Started { notification } = &mut event {
+                    self.align(policy, notification);
+                }
+                apply(self, policy, &Commands::default(), at, &event)
             }
-            Format1Event::Current(event) => apply(self, policy, &Commands::default(), at, event),
             Format1Event::Silent { source, since } => {
                 let mut log = DecisionLog::default();
                 self.report_silent_sender(

@@ -1,50 +1,27 @@
-//! What a router has learned from its partner, Prometheus or a target. Only what changes its own
-//! state is an event, so the journal holds no copy of the partner's. Times are by the own clock,
-//! unless they are said to be the sender's.
+//! What a router has learned from its partner. Only what changes its own state is an event, so the
+//! journal holds no copy of the partner's. Times are by the own clock, unless they are said to be
+//! the sender's.
 
 use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
-use crate::fault::{Fault, Part};
-use crate::names::{AlertRef, GroupId, TargetName};
+use crate::names::{GroupId, TargetName};
 use crate::notification::MainMessage;
 use crate::policy::Severity;
-use crate::reaction::{ReactionChange, WatchedMessage};
-use crate::scrape::Scrape;
+use crate::reaction::WatchedMessage;
 use crate::time::Timestamp;
 
-/// The result of [`crate::Engine::learn`].
+/// What the partner knows, and this router does not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Learned {
+pub struct PartnerNews {
     /// By host, the oldest first.
     pub(crate) maintenance: Vec<(String, MaintenanceOrder)>,
     pub(crate) acknowledged: Vec<(GroupAt, Acknowledgement)>,
     pub(crate) ended: Vec<(GroupAt, End)>,
     pub(crate) told: Vec<(GroupAt, Told)>,
-    /// Whether Prometheus is asked about scrape targets from now on.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) asks_prometheus: Option<bool>,
-    /// Its answers that differ from the last ones.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) scrapes: Vec<(AlertRef, Scrape)>,
-    /// The targets whose reactions are read from now on.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) reaction_targets: Option<Vec<TargetName>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) reaction: Option<ReactionChange>,
     /// The partner's messages and their reactions.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) watched: Vec<(GroupId, WatchedMessage)>,
-    /// A target has got the weekly report for this day.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) weekly_report: Option<(TargetName, String)>,
-    /// A target has answered another request than a notification as if it no longer exists.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) gone_target: Option<(TargetName, String)>,
-    /// A part of the router has this fault, or none any more.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) fault: Option<(Part, Option<Fault>)>,
 }
 
 /// A group as it was when it was compared.

@@ -1,0 +1,255 @@
+//! The top-level keys of the configuration file and their defaults. A test compares
+//! `router.example.yaml` with them.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use gjallarhorn_service::config::BaseUrl;
+use gjallarhorn_service::secret::SecretFile;
+use schemars::JsonSchema;
+use serde::Deserialize;
+
+use super::{
+    Access, Endpoint, Heartbeat, InhibitRule, Partner, Retention, RouteNode, Sender, Timing,
+};
+use crate::names::{is_this_machine, local_address};
+use crate::targets::discord::Discord;
+use crate::targets::mail::Mail;
+use crate::targets::ntfy::Ntfy;
+use crate::targets::preview::Preview;
+use crate::targets::setup::{Kind, Setup};
+use crate::targets::slack::Slack;
+use crate::targets::telegram::Telegram;
+use crate::targets::{self, Section};
+
+/// The whole file. With an empty one the router listens on the loopback address and shows
+/// all messages on its preview page.
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct Config {
+    /// Addresses to listen on.
+    pub(crate) listen: Vec<String>,
+    /// The URL at which phones reach the router, for links in messages.
+    #[serde(deserialize_with = "BaseUrl::optional")]
+    pub(crate) external_url: Option<String>,
+    /// Whether muting alerts from a page needs a login, and a reload the token. Without
+    /// this key they do not, and the router warns if other machines can reach it.
+    pub(crate) login: Option<bool>,
+    /// The URL of Prometheus, for the numbers on the page `/wall`.
+    #[serde(deserialize_with = "BaseUrl::optional")]
+    pub(crate) prometheus: Option<String>,
+    /// Its password or token, and its certificate.
+    pub(crate) prometheus_access: Access,
+    /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they
+    /// did not report.
+    #[serde(deserialize_with = "BaseUrl::list")]
+    pub(crate) alertmanagers: Vec<String>,
+    /// Their password or token, and their certificate.
+    pub(crate) alertmanager_access: Access,
+    /// The directory of the journal. Keep it on another disk than the pool that is
+    /// monitored.
+    pub(crate) state_dir: PathBuf,
+    /// The webhook endpoint: authentication and size limit.
+    #[serde(alias = "intake")]
+    pub(crate) endpoint: Endpoint,
+    /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
+    pub(crate) senders: BTreeMap<String, Sender>,
+    /// The targets of the kind `discord`.
+    pub(crate) discord: BTreeMap<String, Discord>,
+    /// The targets of the kind `mail`.
+    pub(crate) mail: Option<Mail>,
+    /// The targets of the kind `ntfy`.
+    pub(crate) ntfy: BTreeMap<String, Ntfy>,
+    /// The targets of the kind `slack`.
+    pub(crate) slack: BTreeMap<String, Slack>,
+    /// The targets of the kind `telegram`.
+    pub(crate) telegram: BTreeMap<String, Telegram>,
+    /// The targets of the kind `preview`.
+    pub(crate) preview: Preview,
+    /// Which alerts go to which targets; without it, all go to all.
+    pub(crate) routes: RouteNode,
+    /// Which alerts explain which others, as in Alertmanager; without it the rules that are
+    /// shipped with the alerts.
+    pub(crate) inhibit_rules: Option<Vec<InhibitRule>>,
+    /// When notifications are sent.
+    pub(crate) timing: Timing,
+    /// How long the journal keeps its rows.
+    #[serde(alias = "keep")]
+    pub(crate) retention: Retention,
+    /// A request to an external monitoring service while everything works.
+    pub(crate) heartbeat: Option<Heartbeat>,
+    /// A second router on another machine.
+    pub(crate) partner: Option<Partner>,
+    /// Whether metrics whose labels have changed are served with those of the first release
+    /// instead.
+    pub(crate) old_metric_labels: bool,
+    /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 mutes them. Whoever
+    /// can react can then mute.
+    pub(crate) reactions: bool,
+    /// The Discord and mail targets that get a silent report every Sunday.
+    pub(crate) weekly_report: Vec<String>,
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        Config {
+            listen: vec!["127.0.0.1:19193".into()],
+            external_url: None,
+            login: None,
+            prometheus: None,
+            prometheus_access: Access::default(),
+            alertmanagers: Vec::new(),
+            alertmanager_access: Access::default(),
+            state_dir: "/var/lib/gjallarhorn-router".into(),
+            endpoint: Endpoint::default(),
+            senders: BTreeMap::new(),
+            discord: BTreeMap::new(),
+            mail: None,
+            ntfy: BTreeMap::new(),
+            slack: BTreeMap::new(),
+            telegram: BTreeMap::new(),
+            preview: Preview::default(),
+            routes: RouteNode::default(),
+            inhibit_rules: None,
+            timing: Timing::default(),
+            retention: Retention::default(),
+            heartbeat: None,
+            partner: None,
+            old_metric_labels: false,
+            reactions: false,
+            weekly_report: Vec::new(),
+        }
+    }
+}
+
+impl Config {
+    /// The names of the targets outside the router, with their sections.
+    pub(crate) fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {
+        let remote = self
+            .sections()
+            .into_iter()
+            .filter(|section| section.is_remote());
+        remote.flat_map(|section| {
+            section
+                .targets()
+                .into_iter()
+                .map(move |(name, _)| (name, section))
+        })
+    }
+
+    fn servers(&self) -> impl Iterator<Item = &Access> {
+        let partner = self.partner.iter().map(|partner| &partner.access);
+        [&self.prometheus_access, &self.alertmanager_access]
+            .into_iter()
+            .chain(partner)
+    }
+
+    /// Every file with a secret.
+    pub(crate) fn secret_files(&self) -> Vec<&SecretFile> {
+        let basic = self
+            .endpoint
+            .basic_auth
+            .iter()
+            .map(|basic| &basic.password_file);
+        let targets = self.sections().into_iter().flat_map(Section::secret_files);
+        let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
+        let servers = self.servers().flat_map(Access::secret_files);
+        self.endpoint
+            .bearer_token_files
+            .iter()
+            .chain(basic)
+            .chain(targets)
+            .chain(heartbeat)
+            .chain(servers)
+            .collect()
+    }
+
+    /// Every file with an additional root certificate.
+    pub(crate) fn certificate_files(&self) -> Vec<&Path> {
+        let servers = self.servers().map(|access| &access.extra_root_file);
+        let others = servers.chain(
+            self.heartbeat
+                .iter()
+                .map(|heartbeat| &heartbeat.extra_root_file),
+        );
+        let targets = self
+            .sections()
+            .into_iter()
+            .flat_map(Section::certificate_files);
+        targets.chain(others.filter_map(Option::as_deref)).collect()
+    }
+
+    /// The files with the secrets of one target.
+    pub(crate) fn secret_files_of(&self, target: &str) -> Vec<&SecretFile> {
+        let section = self.remote_targets().find(|(name, _)| *name == target);
+        section.map_or_else(Vec::new, |(_, section)| section.secret_files_of(target))
+    }
+
+    /// Whether the router listens for other machines.
+    pub(crate) fn is_open(&self) -> bool {
+        let is_local = |address: &String| {
+            address
+                .rsplit_once(':')
+                .is_some_and(|(host, _)| is_this_machine(host))
+        };
+        !self.listen.iter().all(is_local)
+    }
+
+    /// Whether other machines reach the router, directly or through a proxy.
+    pub(crate) fn is_reachable(&self) -> bool {
+        self.is_open() || self.external_url.is_some()
+    }
+
+    /// The address and port at which the router can be reached on this machine.
+    pub(crate) fn local_address(&self) -> String {
+        let address = self
+            .listen
+            .first()
+            .map_or("127.0.0.1:19193", String::as_str);
+        let (host, port) = address.rsplit_once(':').unwrap_or((address, "19193"));
+        local_address(host, port)
+    }
+}
+
+/// Declares what has a part for each kind of target.
+macro_rules! for_each_kind {
+    ($($key:ident: $section:ty,)*) => {
+        /// The flags of `setup` that the kinds of targets declare.
+        #[derive(Clone, Debug, Default, clap::Args)]
+        #[group(skip)]
+        pub struct TargetFlags {
+            $(
+                /// Those of one kind.
+                #[command(flatten)]
+                pub $key: <$section as Kind>::Flags,
+            )*
+        }
+
+        impl Config {
+            /// The keys of the sections that name targets.
+            pub(super) const KINDS: &[&str] = &[$(stringify!($key)),*];
+
+            /// The sections that name targets, one for each kind.
+            pub(crate) fn sections(&self) -> [&dyn Section; Config::KINDS.len()] {
+                [$(&self.$key),*]
+            }
+
+            /// Lets each kind ask its questions.
+            pub(crate) fn set_up_targets(&mut self, flags: &TargetFlags, setup: &mut Setup) -> anyhow::Result<()> {
+                $(self.$key.set_up(&flags.$key, setup)?;)*
+                Ok(())
+            }
+
+            /// What `setup` writes below the key of a kind, if anything.
+            pub(super) fn kind_text(&self, key: &str) -> Option<String> {
+                let text = match key { $(stringify!($key) => self.$key.text(),)* _ => return None };
+                Some(text).filter(|text| !text.is_empty())
+            }
+
+            pub(super) fn copy_kind(&mut self, from: &Config, key: &str) {
+                $(if key == stringify!($key) { self.$key.clone_from(&from.$key); })*
+            }
+        }
+    };
+}
+targets::with_kinds!(for_each_kind);
