@@ -4,12 +4,9 @@
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use super::source::{Dashboard, Panel};
+use super::source::{Dashboard, PAGE, Panel};
 use super::terms::Common;
 use super::{missing, panel, promql};
-
-/// Columns of a page.
-pub(super) const PAGE: u8 = 24;
 
 /// The JSON of a dashboard.
 ///
@@ -98,7 +95,7 @@ fn panels(dashboard: &Dashboard, common: &Common) -> Result<Vec<Value>> {
         for panel in &row.panels {
             let expressions =
                 expressions(dashboard, panel, common).with_context(|| panel.title.clone())?;
-            let (width, height) = panel.size.unwrap_or_else(|| panel::size(panel.kind));
+            let (width, height) = panel.size();
             let place = layout.place(width, height);
             all.push(panel::render(panel, layout.id, &place, &expressions));
         }

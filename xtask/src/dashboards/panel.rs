@@ -21,17 +21,6 @@ pub fn datasource() -> Value {
     json!({"type": "prometheus", "uid": "${datasource}"})
 }
 
-/// The default width and height of a kind of panel.
-#[must_use]
-pub fn size(kind: Kind) -> (u8, u8) {
-    match kind {
-        Kind::Stat => (16, 4),
-        Kind::Lines => (12, 8),
-        Kind::Timeline | Kind::Table => (24, 8),
-        Kind::Matrix => (12, 8),
-    }
-}
-
 /// The JSON of a panel, with one of `expressions` for each of its queries.
 #[must_use]
 pub fn render(panel: &Panel, id: u32, place: &Value, expressions: &[String]) -> Value {

@@ -8,6 +8,9 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result};
 use serde::Deserialize;
 
+/// Columns of a page.
+pub(super) const PAGE: u8 = 24;
+
 /// One dashboard.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -172,6 +175,17 @@ pub struct Column {
     /// Shows what is wrong instead of the name of an alert, as a link to its runbook.
     #[serde(default)]
     pub runbooks: bool,
+}
+
+impl Panel {
+    /// Its width and height: its own, or those of its kind.
+    pub(super) fn size(&self) -> (u8, u8) {
+        self.size.unwrap_or(match self.kind {
+            Kind::Stat => (16, 4),
+            Kind::Lines | Kind::Matrix => (12, 8),
+            Kind::Timeline | Kind::Table => (PAGE, 8),
+        })
+    }
 }
 
 impl Column {

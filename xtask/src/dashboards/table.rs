@@ -3,9 +3,8 @@
 use serde_json::{Map, Value, json};
 
 use super::colours::{self, NO_DATA, UNKNOWN};
-use super::grafana::PAGE;
 use super::missing;
-use super::source::{Column, Kind, Panel};
+use super::source::{Column, Kind, PAGE, Panel};
 
 /// The characters of a label that fit, unless its column says otherwise.
 const LABEL: usize = 7;
@@ -144,7 +143,7 @@ fn width(panel: &Panel, column: &Column) -> (&'static str, Value) {
             .columns
             .first()
             .is_some_and(|first| first.of == column.of);
-    let (room, _) = panel.size.unwrap_or_else(|| super::panel::size(panel.kind));
+    let (room, _) = panel.size();
     let is_crowded = panel.columns.len() > if room < PAGE { FEW } else { FEW_ON_A_PAGE };
     let is_fixed = is_verdict || longest > LONG || (column.query().is_some() && is_crowded);
     (

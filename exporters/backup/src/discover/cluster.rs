@@ -15,8 +15,8 @@ use crate::model::{Item, utc};
 use crate::parse::kubernetes::Metadata;
 use crate::parse::kubernetes::cronjobs::Work;
 use crate::parse::kubernetes::volumesnapshots::{VolumeSnapshot, reading};
-use crate::source::kubernetes::{MICROK8S, Selection, ask};
-use crate::source::{Paths, cronjobs, velero, volumesnapshots};
+use crate::source::kubernetes::{CRONJOBS, MICROK8S, Selection, ask};
+use crate::source::{Paths, velero, volumesnapshots};
 
 /// Where an administrator's kubeconfig is, if there is no MicroK8s.
 const KUBECONFIGS: [&str; 3] = [
@@ -79,7 +79,7 @@ pub(super) fn of_cluster(access: &Access, findings: &Shared) {
     let lists = ask(access.file.as_ref(), async |api| {
         Ok((
             api.list::<Object>(&velero::SCHEDULES, all).await,
-            api.list::<Work>(&cronjobs::CRONJOBS, all).await,
+            api.list::<Work>(&CRONJOBS, all).await,
             api.list::<VolumeSnapshot>(&volumesnapshots::SNAPSHOTS, all)
                 .await,
         ))

@@ -8,22 +8,11 @@ use jiff::tz::TimeZone;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::kubernetes::{Resource, Selection, ask};
+use super::kubernetes::{CRONJOBS, JOBS, Selection, ask};
 use super::verifications::{OF_CRONJOB, Verifications};
 use super::{Open, Paths, Source};
 use crate::model::Reading;
 use crate::parse::kubernetes::cronjobs;
-
-pub(crate) const CRONJOBS: Resource = Resource {
-    group: "batch",
-    version: "v1",
-    name: "cronjobs",
-    part_of: "Kubernetes",
-};
-pub(super) const JOBS: Resource = Resource {
-    name: "jobs",
-    ..CRONJOBS
-};
 
 /// The key `cronjobs` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]

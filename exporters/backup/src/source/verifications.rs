@@ -7,8 +7,7 @@ use jiff::tz::TimeZone;
 
 use crate::model::{Item, Reading};
 use crate::parse::kubernetes::cronjobs::{self, Work};
-use crate::source::cronjobs::{CRONJOBS, JOBS};
-use crate::source::kubernetes::{Api, Selection};
+use crate::source::kubernetes::{Api, CRONJOBS, JOBS, Selection};
 
 /// The label of such a CronJob that names a Schedule.
 pub(super) const OF_VELERO: &str = "gjallarhorn/verifies";

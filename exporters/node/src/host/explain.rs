@@ -1,5 +1,6 @@
 //! The text of `explain host`.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use gjallarhorn_service::Timestamp;
@@ -7,9 +8,19 @@ use gjallarhorn_service::health::SourceReport;
 use gjallarhorn_service::text::{ago, bytes};
 
 use super::disks::Disk;
-use super::exporter::Readings;
-use super::filesystems::{Filesystem, Found, Part};
+use super::filesystems::{Filesystem, Filesystems, Found, Part};
+use super::kernel::Kernel;
 use super::network::Card;
+
+/// The last reading of each source that succeeded.
+#[derive(Default)]
+pub(super) struct Readings {
+    pub(super) kernel: Option<(Timestamp, Kernel)>,
+    pub(super) cards: Option<(Timestamp, Vec<Card>)>,
+    pub(super) disks: Option<(Timestamp, Vec<Disk>)>,
+    pub(super) celsius: Option<(Timestamp, f64)>,
+    pub(super) filesystems: BTreeMap<Part, (Timestamp, Filesystems)>,
+}
 
 pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp) -> String {
     let mut out = String::new();

@@ -17,11 +17,12 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::disks::{self, Disk};
+use super::explain::{self, Readings};
 use super::families::TABLE;
 use super::filesystems::{self, Filesystems, Part};
 use super::kernel::{self, Kernel};
 use super::network::{self, Card};
-use super::{explain, temperature};
+use super::temperature;
 
 const KERNEL: &str = "kernel";
 const NETWORK: &str = "network";
@@ -66,16 +67,6 @@ pub(super) struct Host {
     root: Root,
     results: Results,
     readings: Mutex<Readings>,
-}
-
-/// The last reading of each source that succeeded.
-#[derive(Default)]
-pub(super) struct Readings {
-    pub(super) kernel: Option<(Timestamp, Kernel)>,
-    pub(super) cards: Option<(Timestamp, Vec<Card>)>,
-    pub(super) disks: Option<(Timestamp, Vec<Disk>)>,
-    pub(super) celsius: Option<(Timestamp, f64)>,
-    pub(super) filesystems: BTreeMap<Part, (Timestamp, Filesystems)>,
 }
 
 impl Host {

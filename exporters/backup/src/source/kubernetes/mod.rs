@@ -41,6 +41,17 @@ pub(crate) struct Resource {
     pub(crate) part_of: &'static str,
 }
 
+pub(crate) const CRONJOBS: Resource = Resource {
+    group: "batch",
+    version: "v1",
+    name: "cronjobs",
+    part_of: "Kubernetes",
+};
+pub(super) const JOBS: Resource = Resource {
+    name: "jobs",
+    ..CRONJOBS
+};
+
 /// Which objects of a kind are wanted.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Selection<'a> {

@@ -21,6 +21,7 @@ mod excerpt;
 mod grouping;
 mod hosts;
 mod items;
+mod jobs;
 mod keys;
 mod locks;
 mod memory;

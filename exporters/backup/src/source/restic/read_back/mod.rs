@@ -14,7 +14,7 @@ use jiff::Timestamp;
 
 use super::keys::Keys;
 use super::snapshots::Groups;
-use super::{Config, Listed, paths};
+use super::{Config, Listed, jobs};
 use crate::memory;
 use crate::model::read_back::{Checked, Presence, Progress, ReadBack, Wanted};
 use crate::parse::restic::Id;
@@ -233,7 +233,7 @@ impl Reader {
                     folders.insert(path.clone(), checked);
                 }
             }
-            if let Some(job) = paths::folders(subject.newest)
+            if let Some(job) = jobs::folders(subject.newest)
                 && !folders.is_empty()
             {
                 report.contents.push((job, folders));

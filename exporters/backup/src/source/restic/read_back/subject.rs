@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use gjallarhorn_host::root::Root;
 
-use super::super::paths::{self, MOST_PATHS};
+use super::super::jobs::{self, MOST_PATHS};
 use super::super::snapshots::{Groups, Series, Stored};
 use crate::model::read_back::{Wanted, WantedFolder};
 use crate::parse::restic::group::root_of;
@@ -78,14 +78,14 @@ pub(super) fn all<'a>(
 ) -> Vec<Subject<'a>> {
     let jobs = good
         .iter()
-        .flat_map(|(group, good)| paths::jobs(good).into_iter().map(move |job| (group, job)));
+        .flat_map(|(group, good)| jobs::jobs(good).into_iter().map(move |job| (group, job)));
     let jobs: Vec<_> = jobs.collect();
     let known: BTreeSet<&str> = jobs
         .iter()
         .flat_map(|(_, job)| own_paths(job.newest))
         .collect();
     let mut subjects = Vec::new();
-    for (group, paths::Job { newest, series, .. }) in jobs {
+    for (group, jobs::Job { newest, series, .. }) in jobs {
         let below = known
             .iter()
             .copied()
@@ -137,7 +137,7 @@ fn folders<'a>(stored: &Stored, wanted: &'a Wanted, links: &mut Links) -> Vec<Fo
         let end = end_of(&wanted.path);
         let mut spellings = Vec::new();
         for given in own_paths(stored) {
-            let real = end_of(&paths::without_zfs_snapshot(given));
+            let real = end_of(&jobs::without_zfs_snapshot(given));
             if let Ok(below) = Path::new(&end).strip_prefix(real) {
                 spellings.extend(Path::new(given).join(below).to_str().map(str::to_owned));
             }
