@@ -18,7 +18,6 @@ results=benches/results/prove.md
 passed=0 failed=0 listed=() recorded_seconds=0 is_default=0
 fuzz=${FUZZ_SECONDS:-60}
 releases=$GJALLARHORN_CACHE/releases
-last_release=e8e38c68
 commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
 # The results of earlier steps and benches do not change the programs.
 git diff --quiet HEAD -- . :^benches/results :^docs/performance.md 2>/dev/null || commit+=-dirty
@@ -42,6 +41,10 @@ cargo_install() {
   installed "$folder/bin"
 }
 
+released() {
+  basename -a tests/suite/fixtures/releases/*/
+}
+
 # Puts the sources of a release into the cache, from the history of this repository.
 unpack() { # RELEASE
   [ ! -d "$releases/$1" ] || return 0
@@ -63,8 +66,7 @@ build() { # RELEASE
 # Upgrades from the running programs of each release.
 upgrades() {
   local release
-  for release in tests/suite/fixtures/releases/*/; do
-    release=$(basename "$release")
+  for release in $(released); do
     if [ "$release" = "${GJALLARHORN_RELEASE:-$release}" ]; then build "$release"; fi
   done
   build f97d868a
@@ -85,29 +87,33 @@ from_the_last_release() { # FILTERSET [NAME=VALUE...]
 # Describes each library of the product as cargo-semver-checks does. That program would check all dependencies anew for each crate.
 rustdoc_json() { # SOURCES FOLDER
   rm -rf "$releases/target/doc" "$2"
+  # Cargo would take the crates of the last call for these, if their files are older.
+  find "$releases/target" -maxdepth 3 -path '*/.fingerprint/gjallarhorn-*' -exec rm -rf {} + 2>/dev/null || true
   RUSTC_BOOTSTRAP=1 RUSTDOCFLAGS='-Z unstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow' \
     cargo doc --locked --manifest-path "$1/Cargo.toml" --target-dir "$releases/target" --lib --no-deps --workspace \
     --exclude=gjallarhorn-{rig,rig-firmware,suite,fuzz,xtask}
   mv "$releases/target/doc" "$2"
 }
 
-# Compares the exported Rust items with those of the last release. Cargo would allow a break from 0.2 to 0.3, and `minor` allows none.
+# Compares the exported Rust items with those of each release. Cargo would allow a break from 0.2 to 0.3, and `minor` allows none.
 # Neither Debian nor conda-forge has the program. Without optimisation it compiles in a fraction of the time, and is fast enough.
 rust_api() {
-  local version=0.51.0 tool=$GJALLARHORN_CACHE/semver-checks old=$releases/$last_release/api file broken=()
+  local version=0.51.0 tool=$GJALLARHORN_CACHE/semver-checks release old file broken=()
   # Its manifest optimises all dependencies, even in a debug build.
   cargo install --quiet --locked --debug --config profile.dev.debug=false --config 'profile.dev.package."*".opt-level=0' \
     --root "$tool" --target-dir "$tool/target" "cargo-semver-checks@$version"
-  unpack $last_release
-  # Each version of Rust has its own format.
-  old+=-$(rustc --version | cut -d' ' -f2)
-  [ -d "$old" ] || rustdoc_json "$releases/$last_release" "$old"
   rustdoc_json . "$releases/api"
-  for file in "$old"/*.json; do
-    "$tool/bin/cargo-semver-checks" semver-checks --release-type minor --baseline-rustdoc "$file" --current-rustdoc "$releases/api/${file##*/}" ||
-      broken+=("$(basename "$file" .json)")
+  for release in $(released); do
+    unpack "$release"
+    # Each version of Rust has its own format.
+    old=$releases/api-$release-$(rustc --version | cut -d' ' -f2)
+    [ -d "$old" ] || rustdoc_json "$releases/$release" "$old"
+    for file in "$old"/*.json; do
+      "$tool/bin/cargo-semver-checks" semver-checks --release-type minor --baseline-rustdoc "$file" --current-rustdoc "$releases/api/${file##*/}" ||
+        broken+=("$(basename "$file" .json) of $release")
+    done
   done
-  [ ${#broken[@]} = 0 ] || fail "Not compatible with $last_release: ${broken[*]}"
+  [ ${#broken[@]} = 0 ] || fail "Not compatible: ${broken[*]}"
 }
 
 # Without optimisation the properties of the engine take many hours. The excluded packages have none.
@@ -241,7 +247,7 @@ release_step() {
 node='/sys/fs/cgroup/memory dist/*.oci.tar'
 operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
 needs=./.git release_step 'upgrades from the running releases' upgrades
-needs=./.git release_step 'cargo-semver-checks against the last release' rust_api
+needs=./.git release_step 'cargo-semver-checks against all releases' rust_api
 needs=./.git step 'cargo install' cargo_install
 release_step 'packages' packages
 needs='dist/*_amd64.deb' release_step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
