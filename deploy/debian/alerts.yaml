@@ -21,7 +21,7 @@
 #   PiHot: on
 
 ## Rules about hosts, and for other exporters: certificates, disks, gitops, hosts, kubernetes, stores, watchers, or all.
-# house: [hosts]
+# other_exporters: [hosts]
 
 ## Whole files of optional alerts: backup, node, pi, quorum, or all.
 # optional: [backup]

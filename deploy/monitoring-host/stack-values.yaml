@@ -19,7 +19,7 @@ defaultRules:
   rules:
     # The monitoring host reports the disks, memory and clocks of the nodes.
     nodeExporterAlerting: false
-    # Gjallarhorn's house rules report the same.
+    # Gjallarhorn's rules for other exporters report the same.
     kubernetesApps: false
     kubernetesResources: false
     kubernetesStorage: false

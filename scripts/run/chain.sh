@@ -120,7 +120,7 @@ scrape() { # HOST ADDRESS
 
 # The rules that `setup` gives a new Prometheus: the settings of the package, with the rules about hosts switched on.
 rules() {
-  sed 's/^# house: /house: /' deploy/debian/alerts.yaml >"$state/alerts.yaml"
+  sed 's/^# other_exporters: /other_exporters: /' deploy/debian/alerts.yaml >"$state/alerts.yaml"
   "$programs/gjallarhorn-router" alerts apply --config /dev/null --settings "$state/alerts.yaml" "$state/rules" >"$state/rules.log" 2>&1 ||
     broken rules
 }

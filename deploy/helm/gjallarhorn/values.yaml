@@ -151,6 +151,8 @@ monitoring:
   rules:
     enabled: true
     # Files of rules/house to add, for what else runs in the cluster: certificates, disks, gitops, hosts, kubernetes, stores, watchers, or all.
+    other_exporters: []
+    # The older name of `other_exporters`. The files of both are added.
     house: []
     # Files of rules/optional to add: backup, node, pi, quorum, or all.
     optional: []

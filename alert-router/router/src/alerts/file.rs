@@ -16,6 +16,9 @@ use super::names::{listed, shown, suggestion};
 use super::setting::{Place, too_many};
 use super::value::{Any, Text, once};
 
+/// The set of the rules for other exporters, and the older name of its key.
+const HOUSE: &str = "house";
+
 /// The whole file.
 pub(super) struct File(pub(super) Settings);
 
@@ -53,14 +56,15 @@ impl<'de> Visitor<'de> for Top {
     type Value = Settings;
 
     fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str("the keys `alerts`, `house` and `optional`")
+        out.write_str("the keys `alerts`, `other_exporters` and `optional`")
     }
 
     fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Settings, M::Error> {
-        const KEYS: [&str; 3] = ["alerts", "house", "optional"];
-        let (mut settings, mut seen) = (Settings::default(), BTreeSet::new());
-        let mut key = |key: &str| match key.to_ascii_lowercase().as_str() {
-            known if KEYS.contains(&known) => once(&mut seen, known),
+        const KEYS: [&str; 3] = ["alerts", "other_exporters", "optional"];
+        let mut settings = Settings::default();
+        let mut seen = BTreeSet::new();
+        let mut key = |key: &str| match key.to_ascii_lowercase().replace('-', "_").as_str() {
+            known if KEYS.contains(&known) || known == HOUSE => once(&mut seen, known),
             _ if self.0.alerts.contains_key(key) => {
                 Err(format!("{key} belongs below a line `alerts:`, indented."))
             }
@@ -75,13 +79,20 @@ impl<'de> Visitor<'de> for Top {
             if key == "alerts" {
                 settings.alerts = map.next_value_seed(Any(Alerts(self.0)))?;
             } else {
+                let set = if key == "optional" { "optional" } else { HOUSE };
                 let files = map.next_value_seed(Any(Files {
                     catalogue: self.0,
-                    set: &key,
+                    key: &key,
+                    set,
                 }))?;
-                settings
-                    .files
-                    .extend((!files.is_empty()).then_some((key, files)));
+                // A file with both names of a key gets the files of both.
+                for file in files {
+                    settings
+                        .files
+                        .entry(set.to_owned())
+                        .or_default()
+                        .insert(file);
+                }
             }
         }
         Ok(settings)
@@ -91,6 +102,7 @@ impl<'de> Visitor<'de> for Top {
 /// The files of a set: a list, one name, or `all`.
 struct Files<'a> {
     catalogue: &'a Catalogue,
+    key: &'a str,
     set: &'a str,
 }
 
@@ -108,11 +120,11 @@ impl Files<'_> {
             file if known.contains(file) => Ok([file.to_owned()].into()),
             _ if self.catalogue.alerts.contains_key(name) => Err(format!(
                 "`{}` lists rule files. For one alert, write `{name}: on` below `alerts`.",
-                self.set
+                self.key
             )),
             _ => Err(format!(
                 "`{}` has no file `{}`. It has: {}, all.{}",
-                self.set,
+                self.key,
                 shown(name),
                 listed(known.clone()),
                 suggestion(name, known)

@@ -30,6 +30,7 @@ pub fn schema() -> Result<String> {
         "additionalProperties": false,
         "properties": {
             "alerts": {"type": ["object", "null"], "additionalProperties": false, "properties": Map::from_iter(alerts)},
+            "other_exporters": files(catalogue, "house"),
             "house": files(catalogue, "house"),
             "optional": files(catalogue, "optional"),
         },

@@ -137,6 +137,18 @@ fn values_are_read_as_people_type_them() {
 
 /// The chart is tested with the same file.
 #[test]
+fn both_names_of_the_key_for_other_exporters_add_the_same_files() {
+    let names = |text| -> Vec<String> {
+        let files = Source::parse(text).unwrap().rule_files().unwrap();
+        files.into_iter().map(|file| file.name).collect()
+    };
+    let both = names("house: [hosts, disks]");
+    assert!(both.contains(&"house-disks.yaml".to_owned()));
+    assert_eq!(names("other_exporters: [hosts, disks]"), both);
+    assert_eq!(names("house: hosts\nOther-Exporters: disks"), both);
+}
+
+#[test]
 fn each_mistake_is_named() {
     let mistakes = include_str!("../../../../rules/tests/settings-mistakes.txt").lines();
     for (alerts, words) in mistakes
@@ -155,6 +167,7 @@ fn each_mistake_is_named() {
         ),
         ("alert: {}", "Did you mean `alerts`?"),
         ("house: [host]", "Did you mean `hosts`?"),
+        ("other_exporters: [PiHot]", "`other_exporters` lists rule"),
         ("optional: [PiHot]", "write `PiHot: on`"),
         ("alerts:\n  - PiHot: on", "without dashes"),
         ("alerts:\n  PiHot:\n", "a setting of PiHot is empty"),

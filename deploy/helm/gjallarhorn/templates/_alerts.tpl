@@ -224,11 +224,12 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- if not $paths }}
 {{- fail "the chart has no alert rules, because its symbolic links are missing. Install the chart that `make push` has pushed" }}
 {{- end }}
-{{- range $set := list "house" "optional" }}
-{{- $files := get $rules $set | default list }}
+{{- range $key := list "house" "other_exporters" "optional" }}
+{{- $set := replace "other_exporters" "house" $key }}
+{{- $files := get $rules $key | default list }}
 {{- range $file := ternary (list $files) $files (kindIs "string" $files) }}
 {{- range $path, $_ := $.root.Files.Glob (printf "files/%s-rules/%s.yaml" $set (ternary "*" $file (eq $file "all"))) }}
-{{- $paths = append $paths $path }}
+{{- $paths = append $paths $path | uniq }}
 {{- end }}
 {{- end }}
 {{- end }}

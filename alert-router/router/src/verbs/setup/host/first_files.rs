@@ -48,12 +48,14 @@ pub(super) fn before_install(package: &str) -> Result<()> {
 /// edited stay as they are.
 fn switch_on_host_rules() -> Result<()> {
     const SHIPPED: &str = include_str!("../../../../../../deploy/debian/alerts.yaml");
-    if disk::read(Path::new(SETTINGS))?.as_deref() != Some(SHIPPED) {
+    let text = disk::read(Path::new(SETTINGS))?.unwrap_or_default();
+    // Until 0.3.0 the file came with the older name of the key.
+    if text.replace("\n# house: ", "\n# other_exporters: ") != SHIPPED {
         return Ok(());
     }
     disk::replace(
         Path::new(SETTINGS),
-        &SHIPPED.replace("\n# house: ", "\nhouse: "),
+        &SHIPPED.replace("\n# other_exporters: ", "\nother_exporters: "),
         disk::PUBLIC,
     )
 }
