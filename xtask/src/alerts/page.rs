@@ -62,8 +62,8 @@ pub fn page(
     let mut page = INTRODUCTION.to_owned();
     for set in SETS {
         page.push_str(&format!(
-            "\n## {} rules\n\n| what is wrong | the phone |\n|---|---|\n",
-            capital(set)
+            "\n## {}\n\n| what is wrong | the phone |\n|---|---|\n",
+            heading(set)
         ));
         let rules = table.iter().filter(|rule| rule.set == *set);
         let mut names: Vec<&str> = rules.map(|rule| rule.name.as_str()).collect();
@@ -79,9 +79,13 @@ pub fn page(
     page
 }
 
-fn capital(word: &str) -> String {
-    let (first, rest) = word.split_at(1);
-    first.to_uppercase() + rest
+fn heading(set: &str) -> String {
+    // In the manual, "house" is only the role.
+    if set == "house" {
+        return "Rules for other exporters".to_owned();
+    }
+    let (first, rest) = set.split_at(1);
+    format!("{}{rest} rules", first.to_uppercase())
 }
 
 #[cfg(test)]
