@@ -107,8 +107,8 @@ pub struct ReportedAlert {
 }
 
 impl Engine {
-    /// A new engine. Apply [`Engine::event_for_policy`] at once, so that alerts that fired before are
-    /// combined into one message.
+    /// A new engine. Apply [`Engine::event_for_policy`] at once, so that alerts that fired before
+    /// are combined into one message.
     pub fn new(policy: Policy) -> Self {
         Self {
             policy,

@@ -103,7 +103,7 @@ impl Config {
         ]
     }
 
-    // The results of the next methods borrow from this value, so they cannot come from a converted copy.
+    // The next methods return references into this value, so they cannot use a converted copy.
 
     /// The names of the targets outside the router, with their sections.
     pub fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {

@@ -14,8 +14,8 @@ pub(crate) fn may_be_format_1(checkpoint: &[u8]) -> bool {
     Format1Event::may_follow(checkpoint)
 }
 
-/// Applies an event of a journal of format 1: `current` if it still has that form, or else its JSON.
-/// Returns it with its decisions.
+/// Applies an event of a journal of format 1: `current` if it still has that form, or else its
+/// JSON. Returns it with its decisions.
 pub(crate) fn apply_format_1(
     engine: &mut Engine,
     at: Timestamp,

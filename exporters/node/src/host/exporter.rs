@@ -1,7 +1,6 @@
 //! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
 //! [`HostExporter`].
 
-use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -16,12 +15,12 @@ use gjallarhorn_service::{Failure, Timestamp, lock};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::disks::{self, Disk};
+use super::disks;
 use super::explain::{self, Readings};
 use super::families::TABLE;
-use super::filesystems::{self, Filesystems, Part};
-use super::kernel::{self, Kernel};
-use super::network::{self, Card};
+use super::filesystems::{self, Part};
+use super::kernel;
+use super::network;
 use super::temperature;
 
 const KERNEL: &str = "kernel";

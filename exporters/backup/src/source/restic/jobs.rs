@@ -16,7 +16,7 @@ pub(super) const MOST_PATHS: usize = 50;
 /// Older sets of paths and excludes are left out of the contents.
 const MOST_CONTENTS: usize = 20;
 /// A job that runs every hour may rest at night.
-const SHORTEST_PAUSE: SignedDuration = SignedDuration::from_hours(26);
+pub(super) const SHORTEST_PAUSE: SignedDuration = SignedDuration::from_hours(26);
 /// The pauses of so long a time show the pace of a job, with its weekends.
 pub(super) const RECENT: SignedDuration = SignedDuration::from_hours(15 * 24);
 

@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::SignedDuration;
 
 use super::hosts;
-use super::jobs::{Job, MOST_PATHS, RECENT, REGULAR, folders, is_in_time, jobs};
+use super::jobs::{Job, MOST_PATHS, RECENT, REGULAR, SHORTEST_PAUSE, folders, is_in_time, jobs};
 use super::read_back::Proofs;
 use super::replaced::{Holds, holds};
 use super::snapshots::{Series, Stored};
