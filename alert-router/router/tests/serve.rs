@@ -547,3 +547,12 @@ fn runbooks_are_served_and_messages_lead_there() {
     assert_eq!(router.ask("POST", "/v1/alertmanager", &alert).0, 200);
     router.until("/preview", "http://pi.lan:19193/act/example#runbook");
 }
+
+#[test]
+fn the_service_gets_no_huge_pages() {
+    let mut router = Router::prepare("");
+    router.start();
+    let (child, _) = router.running.as_ref().expect("it runs");
+    let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).expect("a status");
+    assert!(status.contains("THP_enabled:\t0"), "{status}");
+}
