@@ -15,6 +15,7 @@ use rusqlite::{Connection, OpenFlags, Row};
 use serde_json::{Value, json};
 
 use crate::journal::FILE;
+use crate::text::spaced;
 // Released under these paths.
 pub use crate::time::{formatted, local, rfc3339, span, zone};
 
@@ -224,18 +225,6 @@ fn attempt(row: &Row<'_>) -> rusqlite::Result<Line> {
         at_ms,
         words: format!("  {target}: {what}, attempt {number}: {end}"),
     })
-}
-
-/// `TargetStopped` → `target stopped`.
-fn spaced(what: &str) -> String {
-    let mut words = String::new();
-    for letter in what.chars() {
-        if letter.is_uppercase() && !words.is_empty() {
-            words.push(' ');
-        }
-        words.extend(letter.to_lowercase());
-    }
-    words
 }
 
 fn delivery_without_alerts(

@@ -32,6 +32,7 @@ pub mod serve;
 pub mod shared;
 pub mod targets;
 mod terminal;
+mod text;
 pub mod time;
 pub mod verbs;
 pub mod worker;

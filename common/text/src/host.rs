@@ -36,6 +36,15 @@ pub fn short(host: &str) -> &str {
     }
 }
 
+/// Whether two names mean the same host: `odin` and `Odin.home.arpa`.
+#[must_use]
+pub fn is_same(one: &str, other: &str) -> bool {
+    // With the dot, `odin` is not the beginning of `odin2`.
+    let one = one.to_ascii_lowercase() + ".";
+    let other = other.to_ascii_lowercase() + ".";
+    one.starts_with(&other) || other.starts_with(&one)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

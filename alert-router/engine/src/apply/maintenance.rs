@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use gjallarhorn_text::host::is_same;
+
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::policy::{Policy, Severity};
@@ -120,15 +122,4 @@ fn follows_any_node(alert: &TrackedAlert, policy: &Policy) -> bool {
         .iter()
         .filter(|rule| rule.has_node_as_source() && !rule.compares_nodes());
     alert.severity < Severity::Critical && rules.any(|rule| rule.sides(&labels).target)
-}
-
-/// Whether two names mean the same host: `odin` and `Odin.home.arpa`.
-fn is_same(one: &str, other: &str) -> bool {
-    let one = one.to_ascii_lowercase();
-    let other = other.to_ascii_lowercase();
-    let is_short_for = |short: &str, long: &str| {
-        long.strip_prefix(short)
-            .is_some_and(|rest| rest.starts_with('.'))
-    };
-    one == other || is_short_for(&one, &other) || is_short_for(&other, &one)
 }

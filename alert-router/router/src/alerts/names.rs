@@ -1,5 +1,7 @@
 //! Names in messages.
 
+use crate::text::{first_names, printable};
+
 /// A name less similar than this is not suggested (Jaro-Winkler similarity, 0 to 1).
 const MIN_SIMILARITY: f64 = 0.75;
 /// The most characters of a text that are repeated.
@@ -7,10 +9,7 @@ const LONGEST: usize = 100;
 
 /// A text of a file or a server for the terminal: without control characters, and not too long.
 pub(super) fn shown(text: &str) -> String {
-    text.chars()
-        .filter(|letter| !letter.is_control())
-        .take(LONGEST)
-        .collect()
+    printable(text, LONGEST)
 }
 
 /// ` Did you mean X?`, or nothing if no name is similar.
@@ -38,11 +37,5 @@ pub(super) fn suggestion<'a>(name: &str, known: impl IntoIterator<Item = &'a str
 /// The first names, in one line.
 pub(super) fn listed<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     const SHOWN: usize = 12;
-    let all: Vec<String> = names.into_iter().map(shown).collect();
-    let first = all[..all.len().min(SHOWN)].join(", ");
-    if all.len() > SHOWN {
-        format!("{first} and {} more", all.len() - SHOWN)
-    } else {
-        first
-    }
+    first_names(names.into_iter().map(shown), SHOWN)
 }

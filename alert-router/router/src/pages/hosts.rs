@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use gjallarhorn_text::host::is_same;
+
 use super::wall::prometheus::Prometheus;
 use crate::names::{is_host, short};
 use crate::shared::Shared;
@@ -74,15 +76,6 @@ impl Hosts {
             },
         )
     }
-}
-
-/// As the engine compares them: `odin` is `Odin.home.arpa`.
-fn is_same(one: &str, other: &str) -> bool {
-    let (one, other) = (
-        format!("{}.", one.to_ascii_lowercase()),
-        format!("{}.", other.to_ascii_lowercase()),
-    );
-    one.starts_with(&other) || other.starts_with(&one)
 }
 
 #[cfg(test)]

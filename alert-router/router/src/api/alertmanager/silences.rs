@@ -5,6 +5,7 @@ use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
 
 use super::Silence;
+use crate::text::printable;
 
 /// The author of our silences.
 pub(super) const AUTHOR: &str = "gjallarhorn-router";
@@ -72,12 +73,7 @@ impl Standing {
         let others = self.labels.iter();
         let telling = others.filter(|(name, _)| !UNTELLING.contains(&name.as_str()));
         words.extend(telling.take(3).map(|(_, value)| value.clone()));
-        let subject = words.join(" ");
-        subject
-            .chars()
-            .filter(|one| !one.is_control())
-            .take(70)
-            .collect()
+        printable(&words.join(" "), 70)
     }
 }
 

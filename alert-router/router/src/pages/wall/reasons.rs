@@ -4,6 +4,7 @@ use gjallarhorn_engine::{FiringGroup, Labels};
 
 use super::tile::{Kind, State, Tile};
 use crate::pages::problems::{page_path, without_mark};
+use crate::text::{printable, spaced};
 
 /// The most reasons on a tile.
 const SHOWN: usize = 2;
@@ -30,12 +31,7 @@ pub(super) fn of(tile: &Tile, groups: &[FiringGroup]) -> Vec<Reason> {
             .iter()
             .find(|group| !alert.is_pending && contains(group, &alert.labels));
         let name = || spaced(alert.labels.get("alertname").map_or("", String::as_str));
-        let words: String = group
-            .map_or_else(name, clause)
-            .chars()
-            .filter(|letter| !letter.is_control())
-            .take(LONGEST)
-            .collect();
+        let words = printable(&group.map_or_else(name, clause), LONGEST);
         let reason = Reason {
             words: words + if alert.is_pending { " (pending)" } else { "" },
             path: group.map(page_path),
@@ -69,19 +65,4 @@ fn clause(group: &FiringGroup) -> String {
         .filter_map(|end| text.find(end))
         .min();
     text[..end.unwrap_or(text.len())].to_owned()
-}
-
-/// `node swap on`, of `NodeSwapOn`.
-fn spaced(name: &str) -> String {
-    let after = |(before, letter): (char, char)| {
-        (before.is_lowercase() && letter.is_uppercase())
-            .then_some(' ')
-            .into_iter()
-            .chain(letter.to_lowercase())
-    };
-    std::iter::once(' ')
-        .chain(name.chars())
-        .zip(name.chars())
-        .flat_map(after)
-        .collect()
 }

@@ -258,10 +258,9 @@ pub(crate) fn error(outcome: Outcome) -> anyhow::Error {
     anyhow!(outcome_words(&outcome).1)
 }
 
-/// A text of a response, fit for a log line: no control characters, and at most 200 others.
-pub(crate) fn printable(text: &str) -> String {
-    text.chars()
-        .filter(|letter| !letter.is_control())
-        .take(200)
-        .collect()
+/// Escapes the three characters with which Slack and Telegram write markup, such as `<!channel>`.
+pub(crate) fn escape(text: &str) -> String {
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
 }

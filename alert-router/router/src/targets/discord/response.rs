@@ -12,6 +12,8 @@ use gjallarhorn_engine::Outcome;
 use gjallarhorn_service::secret::SecretFile;
 use serde::Deserialize;
 
+use crate::text::printable;
+
 /// One response. Everything that a proxy may leave out is optional.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Response {
@@ -76,12 +78,7 @@ impl Response {
                 .code
                 .and_then(|code| code.as_u64())
                 .and_then(|code| u32::try_from(code).ok()),
-            message: body.message.map(|text| {
-                text.chars()
-                    .filter(|c| !c.is_control())
-                    .take(LONGEST_MESSAGE)
-                    .collect()
-            }),
+            message: body.message.map(|text| printable(&text, LONGEST_MESSAGE)),
             message_id: body.id.filter(|id| {
                 !id.is_empty() && id.len() <= 20 && id.bytes().all(|b| b.is_ascii_digit())
             }),

@@ -27,6 +27,7 @@ use super::chat::{self, Rate, Service};
 use super::form::File;
 use super::section::{Named, delivered};
 use crate::secrets::{Credentials, Secrets};
+use crate::text::shown;
 use crate::worker::{Posted, Workers};
 
 /// By default a server takes 60 requests at once and one more every five seconds, from all who
@@ -301,7 +302,7 @@ fn split(url: &str) -> Option<(Secret, String)> {
 /// A text in the JSON of a response, at most 200 characters.
 fn field(response: &Response, name: &str) -> Option<String> {
     let body: Value = serde_json::from_slice(&response.body).ok()?;
-    Some(chat::printable(body.get(name)?.as_str()?))
+    Some(shown(body.get(name)?.as_str()?))
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use gjallarhorn_engine::{ChatMessage, Span};
 use serde_json::{Value, json};
 
 use super::mention::Mention;
+use crate::targets::chat::escape;
 
 /// The keys of a new or edited message, without its channel.
 pub(super) fn payload(message: &ChatMessage, mentions: &[Mention]) -> Value {
@@ -52,12 +53,4 @@ fn element(span: &Span) -> Value {
 
 fn text(text: &str) -> Value {
     json!({"type": "text", "text": text})
-}
-
-/// The three control characters of Slack's texts, with which `<!channel>` and `<URL|words>` are
-/// written.
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
 }

@@ -17,6 +17,7 @@ use super::response::{self, MessageId};
 use crate::secrets::{Credentials, Secrets};
 use crate::targets::chat::{self, Rate, Service};
 use crate::targets::form::File;
+use crate::text::shown;
 use crate::worker::Posted;
 
 /// A channel takes one message a second and short bursts; `chat.update` takes 50 a minute.
@@ -161,7 +162,7 @@ impl Channel {
             .request("auth.test", FORM, Bytes::new())
             .await
             .map_err(chat::error)?;
-        let team = chat::printable(
+        let team = shown(
             read(&response, false).map_err(chat::error)?["team"]
                 .as_str()
                 .unwrap_or_default(),

@@ -5,6 +5,8 @@ use gjallarhorn_engine::{ChatMessage, Link, Span};
 use serde_json::{Value, json};
 use url::Url;
 
+use crate::targets::chat::escape;
+
 /// Buttons in a row. With more, a phone cuts their labels.
 const ROW: usize = 2;
 
@@ -48,10 +50,4 @@ fn html(span: &Span) -> String {
         Span::Bold(text) => format!("<b>{}</b>", escape(text)),
         Span::Code(text) => format!("<code>{}</code>", escape(text)),
     }
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use gjallarhorn_engine::Outcome;
 use serde_json::Value;
 
-use crate::targets::chat::printable;
+use crate::text::shown;
 
 /// The wait after a 429 that names none.
 const UNNAMED_WAIT: Duration = Duration::from_secs(10);
@@ -58,7 +58,7 @@ pub fn read(status: u16, body: &[u8], key: &str) -> Reply {
         .as_str()
         .unwrap_or_default()
         .replace(char::is_control, "");
-    let description = printable(&description.replace(key, "***"));
+    let description = shown(&description.replace(key, "***"));
     let says = |parts: &[&str]| {
         parts
             .iter()
@@ -121,7 +121,7 @@ pub fn chats(updates: &Value) -> Vec<(i64, String)> {
 /// The name of a chat.
 #[must_use]
 pub fn name(chat: &Value) -> String {
-    printable(
+    shown(
         ["title", "first_name", "username"]
             .iter()
             .find_map(|key| chat[key].as_str())

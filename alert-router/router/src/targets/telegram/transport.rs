@@ -18,6 +18,7 @@ use super::response::{self, Reply};
 use crate::secrets::{Credentials, Secrets};
 use crate::targets::chat::{self, Rate, Service};
 use crate::targets::form::{self, File};
+use crate::text::shown;
 use crate::worker::Posted;
 
 /// A chat takes one message a second, and short bursts.
@@ -149,7 +150,7 @@ impl Bot {
             );
         }
         let (bot, found) = (
-            chat::printable(bot["username"].as_str().unwrap_or_default()),
+            shown(bot["username"].as_str().unwrap_or_default()),
             found.map_err(chat::error)?,
         );
         Ok(format!(

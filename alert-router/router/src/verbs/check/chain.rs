@@ -8,7 +8,7 @@ use gjallarhorn_text::duration::{exact, rounded};
 use tokio::time::{Instant, sleep};
 
 use super::alertmanager::{self, Alertmanager};
-use super::finding::{Finding, Kind, Tally, are_clean, shown};
+use super::finding::{Finding, Kind, Tally, are_clean};
 use super::missing::Sight;
 use super::proof;
 use super::server::{Server, address};
@@ -17,6 +17,7 @@ use crate::arrivals::{Report, SenderReport};
 use crate::config::file::Config;
 use crate::names::DEFAULT_SENDER;
 use crate::secrets::Credentials;
+use crate::text::shown;
 use crate::verbs::cli::{CheckOptions, Options};
 use crate::verbs::{local, print};
 

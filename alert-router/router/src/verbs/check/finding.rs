@@ -2,10 +2,9 @@
 
 use anyhow::Result;
 
+use crate::text::{first_names, shown};
 use crate::verbs::print;
 
-/// The longest text of a server that is repeated.
-const LONGEST: usize = 200;
 pub(super) const SETUP: &str = "sudo gjallarhorn-router setup";
 
 /// What a finding means.
@@ -152,24 +151,9 @@ impl Tally {
     }
 }
 
-/// A text of a server for the terminal: without control characters, and not too long.
-#[must_use]
-pub(super) fn shown(text: &str) -> String {
-    text.chars()
-        .filter(|letter| !letter.is_control())
-        .take(LONGEST)
-        .collect()
-}
-
 /// Names in one line: the first ones, and how many more there are.
 #[must_use]
 pub(super) fn names(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     const SHOWN: usize = 8;
-    let all: Vec<String> = names.into_iter().map(|name| shown(name.as_ref())).collect();
-    let first = all[..all.len().min(SHOWN)].join(", ");
-    if all.len() > SHOWN {
-        format!("{first} and {} more", all.len() - SHOWN)
-    } else {
-        first
-    }
+    first_names(names.into_iter().map(|name| shown(name.as_ref())), SHOWN)
 }

@@ -6,12 +6,13 @@ use std::path::Path;
 use gjallarhorn_text::duration::rounded;
 
 use super::alertmanager::{Alertmanager, Webhook};
-use super::finding::{Finding, names, shown};
+use super::finding::{Finding, names};
 use super::routing::is_endpoint;
 use super::server::address;
 use crate::arrivals::{Refused, Report};
 use crate::config::file::Config;
 use crate::names::{is_this_machine, without_port};
+use crate::text::shown;
 use crate::verbs::receiver::route_and_receiver;
 
 /// All that is known.

@@ -2,7 +2,7 @@
 
 use gjallarhorn_text::duration::rounded;
 
-use super::finding::{Finding, names, shown};
+use super::finding::{Finding, names};
 use crate::arrivals::Report;
 use crate::config::Partner;
 use crate::config::file::Config;
@@ -10,6 +10,7 @@ use crate::endpoint::SENDERS_PATH;
 use crate::partner::client::PartnerClient;
 use crate::partner::endpoint::Body;
 use crate::secrets::Credentials;
+use crate::text::shown;
 
 /// Within so many seconds a router gets the Watchdog alert.
 const WATCHDOG: u64 = 5 * 60;

@@ -6,12 +6,13 @@ use std::time::Duration;
 use anyhow::{Result, bail};
 use serde::Deserialize;
 
-use super::finding::{Finding, names, shown};
+use super::finding::{Finding, names};
 use super::server::{Server, address, configuration, date};
 use crate::api::prometheus_pages::{
     ActiveTargets, Alertmanager, Alertmanagers, Answer, Configuration, Found, Group, Page as _,
     Rules, Runtime, Target, TargetLabels,
 };
+use crate::text::shown;
 use crate::verbs::prometheus_version::{FORMAT_QUERY, lacks_version, too_old_build, too_old_by};
 
 /// How long it may take to list targets and Alertmanagers after a reload.

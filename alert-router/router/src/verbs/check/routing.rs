@@ -7,10 +7,11 @@ use gjallarhorn_engine::Labels;
 use gjallarhorn_text::duration::exact;
 
 use super::alertmanager::{Alertmanager, Receiver};
-use super::finding::{Finding, Kind, names, shown};
+use super::finding::{Finding, Kind, names};
 use super::routes::{Condition, Known, Route};
 use super::shipped::{self, ALERTS, WATCHDOG};
 use crate::alerts::LABEL;
+use crate::text::shown;
 
 /// The longest `repeat_interval`, in seconds, with which a critical alert reminds in time.
 const LONGEST_REPEAT: u64 = 4 * 3600;

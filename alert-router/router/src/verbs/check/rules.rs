@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_text::duration::exact;
 
-use super::finding::{Finding, Kind, names, shown};
+use super::finding::{Finding, Kind, names};
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
 use crate::api::prometheus_pages::{Group, Rule};
+use crate::text::shown;
 
 /// The longest interval of scrapes and evaluations with which the rules work, in seconds.
 pub(super) const LONGEST_INTERVAL: u64 = 120;

@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_text::duration::exact;
 
-use super::finding::{Finding, Kind, SETUP, names, shown};
+use super::finding::{Finding, Kind, SETUP, names};
 use super::prometheus::{Prometheus, Series};
 use super::rules::LONGEST_INTERVAL;
 use super::server::{address, seconds};
 use crate::api::prometheus_pages::{Origin, Target, TargetLabels};
 use crate::names::{is_host, is_ip, short, without_port};
+use crate::text::shown;
 use crate::verbs::pods::{BACKUP, Pod};
 
 /// The rules need these in the names of the jobs.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
-use super::finding::{Finding, Kind, names, shown};
+use super::finding::{Finding, Kind, names};
 use super::prometheus::Prometheus;
 use super::scrapes::JOB;
 use super::server::{Server, address};
@@ -14,6 +14,7 @@ use crate::api::prometheus_pages::Target;
 use crate::config::Access;
 use crate::names::{bare, is_host, is_ip, short, without_port};
 use crate::secrets::Credentials;
+use crate::text::shown;
 use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
 
 /// The most ports that are asked. They are asked at the same time.

@@ -148,7 +148,7 @@ fn short(message: &str) -> String {
 }
 
 /// Go writes a list that was never filled as `null`.
-fn null_as_empty<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+pub(super) fn null_as_empty<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     input: D,
 ) -> Result<Vec<T>, D::Error> {
     Option::deserialize(input).map(Option::unwrap_or_default)

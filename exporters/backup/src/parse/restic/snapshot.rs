@@ -7,6 +7,7 @@ use serde::{Deserialize, Deserializer};
 
 use super::file::Unreadable;
 use crate::model::{Backup, Outcome};
+use crate::parse::kubernetes::null_as_empty;
 
 /// The time of a snapshot's file is the end of its backup only if that took no longer: a repository
 /// that was copied without its times has new ones everywhere.
@@ -22,13 +23,13 @@ pub struct Snapshot {
     #[serde(default)]
     pub hostname: String,
     /// What was backed up.
-    #[serde(default, deserialize_with = "or_empty")]
+    #[serde(default, deserialize_with = "null_as_empty")]
     pub paths: Vec<String>,
     /// What people wrote on it.
-    #[serde(default, deserialize_with = "or_empty")]
+    #[serde(default, deserialize_with = "null_as_empty")]
     pub tags: Vec<String>,
     /// The patterns of `--exclude`. Restic notes no other option that leaves out files.
-    #[serde(default, deserialize_with = "or_empty")]
+    #[serde(default, deserialize_with = "null_as_empty")]
     pub excludes: Vec<String>,
     /// The snapshot before it, which its files were compared with.
     pub parent: Option<String>,
@@ -155,9 +156,4 @@ fn some_timestamp<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<Timestamp>, D::Error> {
     timestamp(deserializer).map(Some)
-}
-
-/// Go writes an empty list as `null`.
-fn or_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
-    Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }

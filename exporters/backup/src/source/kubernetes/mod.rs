@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
-use gjallarhorn_client::{Client, ErrorKind, Method, Request, Response};
+use gjallarhorn_client::{Client, Method, Request, Response};
 use gjallarhorn_service::address::encoded;
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::{Failure, FailureKind, runtime};
 use serde::de::DeserializeOwned;
 use tokio::time::timeout;
 
+use super::store::http::failure_kind;
 use crate::parse::kubernetes::{page, refusal};
 
 mod access;
@@ -150,7 +151,7 @@ impl Api {
         self.client
             .send(request)
             .await
-            .map_err(|error| resource.failed(kind(error.kind), error))
+            .map_err(|error| resource.failed(failure_kind(error.kind), error))
     }
 }
 
@@ -236,16 +237,5 @@ impl Resource {
         let message =
             refusal(&response.body).map_or_else(String::new, |message| format!("{message}: "));
         self.failed(kind, message + &advice)
-    }
-}
-
-fn kind(error: ErrorKind) -> FailureKind {
-    match error {
-        ErrorKind::Timeout => FailureKind::Timeout,
-        // `absent` would say that there is no such cluster, for which no alert is sent.
-        ErrorKind::Dns | ErrorKind::Connect | ErrorKind::Tls => FailureKind::Refused,
-        ErrorKind::Reset => FailureKind::Lost,
-        ErrorKind::BodyTooLarge => FailureKind::Oversized,
-        ErrorKind::Malformed | ErrorKind::Unusable => FailureKind::Malformed,
     }
 }

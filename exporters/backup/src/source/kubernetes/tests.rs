@@ -5,6 +5,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use serde_json::json;
 
 use super::testing::{ApiServer, page, response};
+use gjallarhorn_client::ErrorKind;
+
 use super::*;
 use crate::parse::kubernetes::Metadata;
 
@@ -139,7 +141,7 @@ fn a_refusal_says_what_to_do() {
 #[test]
 fn a_name_that_cannot_be_looked_up_is_a_fault_like_a_closed_port() {
     assert_eq!(
-        [ErrorKind::Dns, ErrorKind::Connect].map(kind),
+        [ErrorKind::Dns, ErrorKind::Connect].map(failure_kind),
         [FailureKind::Refused; 2]
     );
 }

@@ -61,7 +61,7 @@ impl Http {
             Err(error) if error.kind == ErrorKind::Tls => {}
             _ => OPEN.set(Some((self.clone(), runtime, client))),
         }
-        response.map_err(|error| failed(kind(&error)).because(advice(&error)))
+        response.map_err(|error| failed(failure_kind(error.kind)).because(advice(&error)))
     }
 
     fn open(&self) -> Result<(Runtime, Client), Failure> {
@@ -103,10 +103,11 @@ fn request(url: &str, headers: &[(&str, &str)]) -> Result<Request, Error> {
         })
 }
 
-fn kind(error: &Error) -> FailureKind {
-    match error.kind {
+/// How a request has failed.
+pub(crate) fn failure_kind(error: ErrorKind) -> FailureKind {
+    match error {
         ErrorKind::Timeout => FailureKind::Timeout,
-        // `absent` would say that the file was deleted.
+        // `absent` would say that the file was deleted, or that there is no such cluster.
         ErrorKind::Dns | ErrorKind::Connect | ErrorKind::Tls => FailureKind::Refused,
         ErrorKind::Reset => FailureKind::Lost,
         ErrorKind::BodyTooLarge => FailureKind::Oversized,
