@@ -95,7 +95,9 @@ rustdoc_json() { # SOURCES FOLDER
   mv "$releases/target/doc" "$2"
 }
 
-# Compares the exported Rust items with those of each release. Cargo would allow a break from 0.2 to 0.3, and `minor` allows none.
+# Compares the exported Rust items with those of each release since 0.2.0. That release has changed items of the two before it, for
+# example by new fields of structs, so no later version can be compatible with all. Cargo would allow a break from 0.2 to 0.3, and
+# `minor` allows none.
 # Neither Debian nor conda-forge has the program. Without optimisation it compiles in a fraction of the time, and is fast enough.
 rust_api() {
   local version=0.51.0 tool=$GJALLARHORN_CACHE/semver-checks release old file broken=()
@@ -103,7 +105,7 @@ rust_api() {
   cargo install --quiet --locked --debug --config profile.dev.debug=false --config 'profile.dev.package."*".opt-level=0' \
     --root "$tool" --target-dir "$tool/target" "cargo-semver-checks@$version"
   rustdoc_json . "$releases/api"
-  for release in $(released); do
+  for release in $(released | grep -vx -e d73b1ff -e 79700ba5); do
     unpack "$release"
     # Each version of Rust has its own format.
     old=$releases/api-$release-$(rustc --version | cut -d' ' -f2)
@@ -247,7 +249,7 @@ release_step() {
 node='/sys/fs/cgroup/memory dist/*.oci.tar'
 operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
 needs=./.git release_step 'upgrades from the running releases' upgrades
-needs=./.git release_step 'cargo-semver-checks against all releases' rust_api
+needs=./.git release_step 'cargo-semver-checks against the releases since 0.2.0' rust_api
 needs=./.git step 'cargo install' cargo_install
 release_step 'packages' packages
 needs='dist/*_amd64.deb' release_step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
