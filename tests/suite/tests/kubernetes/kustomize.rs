@@ -50,11 +50,11 @@ fn a_patch_restarts_the_pod_and_its_revert_repairs_it() -> Result<()> {
         &good.replace("login:", "logon:"),
     )?;
     node.shell(APPLY)?;
-    until("a router that crashes", PODS, || {
-        let reason = router_pod(&node, "status.containerStatuses[0].state.waiting.reason").ok()?;
-        reason.contains("CrashLoopBackOff").then_some(())
-    })?;
+    // The new pod finds the last good configuration on its volume.
+    wait_for_configuration(&node, "logon:")?;
+    let log = node.shell("kubectl -n gjallarhorn logs gjallarhorn-router-0")?;
+    ensure!(log.contains("unknown key `logon`"), "{log}");
     write(&node, "/var/lib/own/kustomization.yaml", good)?;
     node.shell(APPLY)?;
-    wait_for_configuration(&node, "prometheus-operated")
+    wait_for_configuration(&node, "login: true")
 }
