@@ -31,7 +31,10 @@ receivers:
 /// The URL at which other machines reach the router, or this one if it listens only here.
 pub(super) fn url(config: &Config) -> String {
     let local = format!("http://{}", config.local_address());
-    match outgoing_address().filter(|_| config.is_open()) {
+    if !config.is_open() {
+        return local;
+    }
+    match outgoing_address() {
         Some(address) => local.replace("//127.0.0.1:", &format!("//{address}:")),
         None => local,
     }

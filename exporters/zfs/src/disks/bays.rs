@@ -78,10 +78,10 @@ fn is_serial(key: &str, disk: &Identity) -> bool {
 /// and two for a USB port.
 fn names(key: &str, disk: &Identity) -> bool {
     let plain = |slot: &str| {
-        let slot = slot
-            .strip_suffix(".0")
-            .filter(|_| slot.contains("-ata-"))
-            .unwrap_or(slot);
+        let slot = match slot.strip_suffix(".0") {
+            Some(port) if slot.contains("-ata-") => port,
+            _ => slot,
+        };
         slot.replace("-usbv2-", "-usb-").replace("-usbv3-", "-usb-")
     };
     is_serial(key, disk)

@@ -107,7 +107,10 @@ impl Finder {
                     .is_ok_and(|entry| entry == Entry::Absent)
             };
             let exists = host.drive(block).is_some() || !lacks(BLOCKS) || !lacks("dev");
-            Some((guid, exists.then(|| block.to_owned())))
+            if !exists {
+                return Some((guid, None));
+            }
+            Some((guid, Some(block.to_owned())))
         });
         Places {
             host: Arc::clone(host),
@@ -280,13 +283,19 @@ impl Places {
                 } else {
                     (before.slot, now.bay.or(before.bay))
                 };
+                // ZFS partitions a whole disk itself. The pool was not given that partition.
+                let partition = if vdev.whole_disk {
+                    None
+                } else {
+                    self.host.partition(block)
+                };
                 let identity = Identity {
                     serial: now.serial.or(before.serial),
                     wwn: now.wwn.or(before.wwn),
                     model: now.model.or(before.model),
                     size: now.size.or(before.size),
                     medium: now.medium,
-                    partition: self.host.partition(block).filter(|_| !vdev.whole_disk),
+                    partition,
                     slot,
                     bay,
                 };

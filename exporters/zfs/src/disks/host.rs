@@ -160,11 +160,13 @@ impl Host {
 /// The first of `drives`, if all are known and are the same disk.
 pub(super) fn only<'h>(mut drives: impl Iterator<Item = Option<&'h Drive>>) -> Option<&'h Drive> {
     let first = drives.next()??;
-    drives
-        .all(|other| {
-            other.is_some_and(|other| other == first || other.identity.is_same(&first.identity))
-        })
-        .then_some(first)
+    for other in drives {
+        let other = other?;
+        if other != first && !other.identity.is_same(&first.identity) {
+            return None;
+        }
+    }
+    Some(first)
 }
 
 /// The folder of a block device in sysfs.
@@ -177,11 +179,11 @@ impl Files<'_> {
     /// Adds to what udev knows of a disk.
     fn complete(&self, udev: Identity, has_enclosure: bool) -> Identity {
         let serial = |file| serial_number(&self.read(file)?);
-        let in_enclosure = || {
-            self.list("device")
-                .iter()
-                .find_map(|link| bay_of_link(link))
-        };
+        let mut bay = udev.bay;
+        if bay.is_none() && has_enclosure {
+            let links = self.list("device");
+            bay = links.iter().find_map(|link| bay_of_link(link));
+        }
         Identity {
             serial: (udev.serial)
                 .or_else(|| serial_of_page(&self.read("device/vpd_pg80")?))
@@ -199,7 +201,7 @@ impl Files<'_> {
                     rotational.map(|flag| if flag == 0 { Medium::Ssd } else { Medium::Hdd })
                 }
             },
-            bay: udev.bay.or_else(|| has_enclosure.then(in_enclosure)?),
+            bay,
             ..udev
         }
     }

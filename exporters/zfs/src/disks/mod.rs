@@ -62,7 +62,9 @@ pub struct Disk {
 /// Makes the samples of disks, and of the advice for each.
 pub(crate) fn samples(disks: &[Disk], advice: &[Advice], out: &mut SnapshotBuilder) {
     for (disk, advice) in disks.iter().zip(advice) {
-        let (pool, vdev, identity) = (disk.pool.as_str(), disk.vdev.as_str(), &disk.identity);
+        let pool = disk.pool.as_str();
+        let vdev = disk.vdev.as_str();
+        let identity = &disk.identity;
         let labels = [
             pool,
             vdev,

@@ -59,12 +59,18 @@ impl<'a> Names<'a> {
             .connected
             .iter()
             .any(|other| self.bays.of(other) == Some(bay) && is_other(other));
-        (!is_taken).then(|| bay.to_owned())
+        // With two disks in one bay, a person could pull the wrong one.
+        if is_taken {
+            return None;
+        }
+        Some(bay.to_owned())
     }
 
     /// The name of a device of a pool, which has at least its guid.
     pub(super) fn of_device(&self, disk: &Identity, vdev: &Vdev, guid: u64) -> String {
-        if let Some(path) = vdev.path.as_deref().filter(|_| vdev.kind == VdevKind::File) {
+        if vdev.kind == VdevKind::File
+            && let Some(path) = &vdev.path
+        {
             return format!("file {path}");
         }
         self.name(disk)

@@ -64,7 +64,8 @@ impl Member {
 
     /// Whether both are known to be on one physical disk.
     pub(super) fn shares_disk(&self, other: &Member) -> bool {
-        let (ours, theirs) = (&self.disk, &other.disk);
+        let ours = &self.disk;
+        let theirs = &other.disk;
         ours.device.is_some() && ours.device == theirs.device
             || ours.identity.is_same(&theirs.identity)
     }
@@ -107,7 +108,7 @@ pub(crate) fn correct(
         let is_lost = all
             .iter()
             .any(|other| other.has_lost_disk() && other.shares_disk(member));
-        if let Some(root) = pool.root.as_mut().filter(|_| is_lost) {
+        if is_lost && let Some(root) = &mut pool.root {
             discount(root, member.disk.guid);
         }
         member.has_failed |= is_lost;

@@ -33,7 +33,8 @@ pub(super) fn jobs<'a>(good: &[&'a Stored]) -> Vec<Job<'a>> {
     let Some(newest) = good.last() else {
         return Vec::new();
     };
-    let (mut seen, mut later) = (BTreeSet::new(), BTreeSet::new());
+    let mut seen = BTreeSet::new();
+    let mut later = BTreeSet::new();
     let lasts = good
         .iter()
         .rev()
@@ -99,11 +100,13 @@ pub(super) fn folders(stored: &Stored) -> Option<Folders> {
         .filter(|path| path.starts_with('/'))
         .cloned()
         .collect();
-    let (host, excludes) = (origin.host.to_string(), origin.excludes());
-    (!paths.is_empty() && !origin.is_stream).then(|| Folders {
-        host,
+    if paths.is_empty() || origin.is_stream {
+        return None;
+    }
+    Some(Folders {
+        host: origin.host.to_string(),
         paths,
-        excludes,
+        excludes: origin.excludes(),
         crosses_mounts: None,
         size: stored.size(),
     })
