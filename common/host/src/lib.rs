@@ -3,8 +3,9 @@
 //!
 //! - [`root`]: reads files, and follows links as the host itself would.
 //! - [`systemd`]: which units systemd starts. [`settings`]: what its files and their drop-ins say.
-//! - [`ini`], [`mounts`], [`octal`]: parsers, pure functions.
+//! - [`fstab`], [`ini`], [`mounts`], [`octal`]: parsers, pure functions.
 
+pub mod fstab;
 pub mod ini;
 pub mod mounts;
 pub mod octal;

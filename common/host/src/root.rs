@@ -82,6 +82,14 @@ impl Root {
         }
     }
 
+    /// What is mounted on the host.
+    ///
+    /// # Errors
+    /// As [`bounded::read`].
+    pub fn mounts(&self) -> Result<Vec<mounts::Mount>, Failure> {
+        Ok(mounts::parse(&self.read(self.mountinfo(), MOUNTS_LIMIT)?))
+    }
+
     /// Reads a whole file.
     ///
     /// # Errors
@@ -110,8 +118,7 @@ impl Root {
         let place = self.resolve(path)?;
         match fs::metadata(&place) {
             Ok(found) if !found.is_file() => {
-                let failure =
-                    Failure::new(FailureKind::Refused, "read", place.display().to_string());
+                let failure = Failure::at(FailureKind::Refused, "read", &place);
                 Err(failure.because("it is no regular file"))
             }
             _ => bounded::read_text(&place, limit),
@@ -252,7 +259,7 @@ fn parts(path: &Path) -> VecDeque<OsString> {
 /// All others.
 pub fn absent_is<T>(otherwise: T, outcome: Result<T, Failure>) -> Result<T, Failure> {
     match outcome {
-        Err(failure) if failure.kind == FailureKind::Absent => Ok(otherwise),
+        Err(failure) if failure.is_absent() => Ok(otherwise),
         outcome => outcome,
     }
 }

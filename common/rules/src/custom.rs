@@ -387,11 +387,7 @@ impl Variant<'_> {
         // On a reload, a rule takes over the alerts of the one with its name and labels, and
         // resolves those that it does not find. This empty label reaches no alert, and keeps a rule
         // from resolving those of another case.
-        let case: String = Sha256::digest(self.matchers())
-            .iter()
-            .take(4)
-            .map(|byte| format!("{byte:02x}"))
-            .collect();
+        let case = hex::encode(&Sha256::digest(self.matchers())[..4]);
         rule.labels
             .insert(format!("alert_case_{case}"), String::new());
         rule.annotations.extend(

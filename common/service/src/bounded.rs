@@ -86,10 +86,7 @@ fn open(path: &Path) -> Result<File, Failure> {
 /// As [`read`]; `malformed` if it is not UTF-8.
 pub fn read_text(path: &Path, limit: usize) -> Result<String, Failure> {
     let bytes = read(path, limit)?;
-    String::from_utf8(bytes).map_err(|error| {
-        Failure::new(FailureKind::Malformed, "read", path.display().to_string())
-            .because(error.utf8_error())
-    })
+    String::from_utf8(bytes).map_err(|error| Failure::malformed(path).because(error.utf8_error()))
 }
 
 /// The names of the entries in a folder, sorted; at most `limit`.
@@ -106,7 +103,7 @@ pub fn list(folder: &Path, limit: usize) -> Result<Vec<String>, Failure> {
             return Err(oversized("list", folder, limit, "entries"));
         }
         names.push(entry.file_name().into_string().map_err(|name| {
-            Failure::new(FailureKind::Malformed, "list", folder.display().to_string())
+            Failure::at(FailureKind::Malformed, "list", folder)
                 .because(format!("the name {name:?} is not UTF-8"))
         })?);
     }
@@ -115,8 +112,7 @@ pub fn list(folder: &Path, limit: usize) -> Result<Vec<String>, Failure> {
 }
 
 fn oversized(doing: &'static str, path: &Path, limit: usize, unit: &str) -> Failure {
-    Failure::new(FailureKind::Oversized, doing, path.display().to_string())
-        .because(format!("more than {limit} {unit}"))
+    Failure::at(FailureKind::Oversized, doing, path).because(format!("more than {limit} {unit}"))
 }
 
 #[cfg(test)]

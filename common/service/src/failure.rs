@@ -74,6 +74,24 @@ impl Failure {
         }
     }
 
+    /// A failure at a path, without a cause.
+    #[must_use]
+    pub fn at(kind: FailureKind, doing: &'static str, path: &Path) -> Failure {
+        Failure::new(kind, doing, path.display().to_string())
+    }
+
+    /// A file that was read, and does not have its documented format.
+    #[must_use]
+    pub fn malformed(path: &Path) -> Failure {
+        Failure::at(FailureKind::Malformed, "read", path)
+    }
+
+    /// Whether the thing does not exist. Any other failure leaves that open.
+    #[must_use]
+    pub fn is_absent(&self) -> bool {
+        self.kind == FailureKind::Absent
+    }
+
     /// Adds the cause: an error or a text.
     #[must_use]
     pub fn because(mut self, source: impl Into<Box<dyn Error + Send + Sync>>) -> Failure {
@@ -94,12 +112,7 @@ impl Failure {
     /// A failure of the operating system at a path.
     #[must_use]
     pub fn io(doing: &'static str, path: &Path, error: io::Error) -> Failure {
-        Failure::new(
-            FailureKind::of_io(&error),
-            doing,
-            path.display().to_string(),
-        )
-        .because(error)
+        Failure::at(FailureKind::of_io(&error), doing, path).because(error)
     }
 
     /// A device that could not be opened, with what permits it.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
-use crate::failure::{Failure, FailureKind, chain};
+use crate::failure::{Failure, chain};
 use crate::{bounded, lock};
 
 /// What is at a path of a recording.
@@ -48,7 +48,7 @@ impl Recording {
     /// The value of a reading. A failure is kept as a gap, unless the thing does not exist.
     pub fn value<T>(&self, reading: Result<T, Failure>) -> Option<T> {
         match reading {
-            Err(failure) if failure.kind != FailureKind::Absent => {
+            Err(failure) if !failure.is_absent() => {
                 self.gap(chain(&failure));
                 None
             }

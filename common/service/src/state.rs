@@ -95,7 +95,7 @@ impl StateFile {
     pub fn load<T: DeserializeOwned>(&self) -> Result<Loaded<T>, Failure> {
         let parsed = match bounded::read(&self.path, LIMIT_BYTES) {
             Ok(bytes) => self.refuse_newer(&bytes).map(|()| self.parse(&bytes))?,
-            Err(failure) if failure.kind == FailureKind::Absent => return Ok(Loaded::Fresh),
+            Err(failure) if failure.is_absent() => return Ok(Loaded::Fresh),
             Err(failure) if failure.kind == FailureKind::Oversized => {
                 Err(format!("more than {LIMIT_BYTES} bytes"))
             }
@@ -129,12 +129,7 @@ impl StateFile {
                     "the newer version {writer} wrote it. Install that version again: sudo apt install \
                      ./gjallarhorn-exporter_{writer}_*.deb. Or delete the file, and lose what the exporter remembers in it"
                 );
-                Err(Failure::new(
-                    FailureKind::Unsupported,
-                    "load",
-                    self.path.display().to_string(),
-                )
-                .because(help))
+                Err(Failure::at(FailureKind::Unsupported, "load", &self.path).because(help))
             }
             _ => Ok(()),
         }
@@ -183,19 +178,10 @@ impl StateFile {
             state,
         };
         let text = yaml_serde::to_string(&envelope).map_err(|error| {
-            Failure::new(
-                FailureKind::Malformed,
-                "store",
-                self.path.display().to_string(),
-            )
-            .because(error)
+            Failure::at(FailureKind::Malformed, "store", &self.path).because(error)
         })?;
         if text.len() > LIMIT_BYTES {
-            let failure = Failure::new(
-                FailureKind::Oversized,
-                "store",
-                self.path.display().to_string(),
-            );
+            let failure = Failure::at(FailureKind::Oversized, "store", &self.path);
             return Err(failure.because(format!("more than {LIMIT_BYTES} bytes")));
         }
         self.replace(text.as_bytes())

@@ -41,6 +41,28 @@ pub fn listed<'a>(items: impl Iterator<Item = &'a str>) -> String {
     }
 }
 
+/// One line for each row, after `indent`, with aligned columns. A cell with more than `max_width`
+/// characters stays whole, and moves only the rest of its own row.
+#[must_use]
+pub fn columns<const N: usize>(rows: &[[String; N]], indent: &str, max_width: usize) -> String {
+    let mut widths = [0; N];
+    for row in rows {
+        for (cell, width) in row.iter().zip(&mut widths) {
+            *width = cell.chars().count().clamp(*width, max_width);
+        }
+    }
+    let mut text = String::new();
+    for row in rows {
+        let line: String = row
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| format!("{cell:width$}  "))
+            .collect();
+        text += &format!("{indent}{}\n", line.trim_end());
+    }
+    text
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -69,6 +91,16 @@ mod tests {
         ] {
             assert_eq!(bytes(count), text);
         }
+    }
+
+    #[test]
+    fn a_long_cell_moves_only_its_own_row() {
+        let rows = [["ä", "1"], ["long name", "2"], ["b", ""]].map(|row| row.map(String::from));
+        assert_eq!(columns(&rows, " ", 3), " ä    1\n long name  2\n b\n");
+        assert_eq!(
+            columns(&rows, "", usize::MAX),
+            "ä          1\nlong name  2\nb\n"
+        );
     }
 
     #[test]

@@ -4,3 +4,9 @@
 pub mod duration;
 pub mod host;
 pub mod wildcard;
+
+/// Whether a text is one or more ASCII digits. `str::parse` would also accept a sign.
+#[must_use]
+pub fn is_digits(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}

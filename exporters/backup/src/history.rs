@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::whole_file::{Access, DRAFT_ENDING, Draft};
-use gjallarhorn_service::{Failure, FailureKind, Timestamp, bounded};
+use gjallarhorn_service::{Failure, Timestamp, bounded};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::model::Outcome;
@@ -79,7 +79,7 @@ impl History {
     /// `denied` and others: as the system says.
     pub fn read(&self) -> Result<Vec<Entry>, Failure> {
         let names = match bounded::list(&self.folder, MOST_FILES) {
-            Err(failure) if failure.kind == FailureKind::Absent => return Ok(Vec::new()),
+            Err(failure) if failure.is_absent() => return Ok(Vec::new()),
             names => names?,
         };
         let records = names

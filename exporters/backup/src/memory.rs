@@ -109,10 +109,7 @@ pub(crate) fn expiry_file(state: &Path, target: &str) -> StateFile {
 fn name(target: &str) -> String {
     let mut name = file_name(target);
     if name.len() > LONGEST_NAME {
-        name = Sha256::digest(target)
-            .iter()
-            .map(|byte| format!("{byte:02x}"))
-            .collect();
+        name = hex::encode(Sha256::digest(target));
     }
     name + ".yaml"
 }

@@ -32,7 +32,7 @@ impl Candidate {
     /// Whether there is nothing for the role on this machine. If it may not read its sources, this
     /// is false.
     pub(crate) fn finds_nothing(&self) -> bool {
-        matches!(&self.found, Err(failure) if failure.kind == FailureKind::Absent)
+        matches!(&self.found, Err(failure) if failure.is_absent())
     }
 }
 

@@ -93,11 +93,7 @@ pub(crate) fn or_else<T>(
     match first {
         Err(failure) if allows_alternative(failure.kind) => second().map_err(|other| {
             // "Absent" is the less useful of two errors.
-            if failure.kind == FailureKind::Absent {
-                other
-            } else {
-                failure
-            }
+            if failure.is_absent() { other } else { failure }
         }),
         first => first,
     }

@@ -48,7 +48,7 @@ impl Exporter for QuorumExporter {
     fn look(config: &Config, root: &Path) -> Result<String, Failure> {
         let microk8s = Microk8s::new(root);
         if let Err(failure) = microk8s.check_installed() {
-            return if failure.kind == FailureKind::Absent {
+            return if failure.is_absent() {
                 look_for_etcd(config, root)
             } else {
                 Err(failure)
@@ -112,7 +112,7 @@ fn look_for_etcd(config: &Config, root: &Path) -> Result<String, Failure> {
                     .because(chain(&failure)),
             )
         }
-        Err(failure) if failure.kind == FailureKind::Absent => {
+        Err(failure) if failure.is_absent() => {
             Err(Failure::new(failure.kind, "find", "MicroK8s or etcd"))
         }
         Err(failure) => Err(failure),

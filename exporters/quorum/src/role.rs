@@ -22,7 +22,7 @@ use gjallarhorn_service::http::{Answer, Head, Reply};
 pub(crate) use gjallarhorn_service::lock;
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::secret::environment;
-use gjallarhorn_service::{Failure, FailureKind, Timestamp};
+use gjallarhorn_service::{Failure, Timestamp};
 
 use crate::config::Config;
 use crate::labels::ETCD;
@@ -148,9 +148,7 @@ fn etcd_without_microk8s(config: &Config, root: &Path) -> Option<&'static str> {
     }
     match access::Settings::find(config.etcd.as_ref(), root, &environment) {
         Ok(settings) => Some(settings.name),
-        Err(failure) => {
-            (config.etcd.is_some() || failure.kind != FailureKind::Absent).then_some(ETCD)
-        }
+        Err(failure) => (config.etcd.is_some() || !failure.is_absent()).then_some(ETCD),
     }
 }
 

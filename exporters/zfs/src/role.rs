@@ -16,7 +16,7 @@ use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{Nudge, Pace};
 use gjallarhorn_service::state::StateFile;
-use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
+use gjallarhorn_service::{Failure, Timestamp, lock};
 use gjallarhorn_zfs::parse::conditions::Conditions;
 use gjallarhorn_zfs::parse::model::{Pool, PoolState};
 use gjallarhorn_zfs::parse::reply::Reply;
@@ -231,7 +231,7 @@ impl Zfs {
         let (names, outcome) = match listed {
             Ok(names) => (Some(names), Ok(())),
             // Without the kernel module there are no pools. The missing module is reported.
-            Err(failure) if failure.kind == FailureKind::Absent => (Some(Vec::new()), Err(failure)),
+            Err(failure) if failure.is_absent() => (Some(Vec::new()), Err(failure)),
             Err(failure) => (None, Err(failure)),
         };
         let pools = names.map(|names| self.files(&names, now));

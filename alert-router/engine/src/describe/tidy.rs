@@ -1,6 +1,8 @@
 //! Prepares the texts of rules for a line. Those of other rule sets are also shortened: no label
 //! dumps, no exporter addresses, rounded numbers.
 
+use gjallarhorn_text::is_digits;
+
 use crate::labels::affected_object::without_scheme;
 use crate::labels::packed::PackedLabels;
 use crate::state::TrackedAlert;
@@ -75,7 +77,7 @@ fn round_numbers(text: &str) -> String {
 fn is_duration(word: &str) -> bool {
     let word = word.trim_end_matches(['.', ',']);
     let number = word.strip_suffix(['d', 'h', 'm', 's']).unwrap_or_default();
-    !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())
+    is_digits(number)
 }
 
 /// Rounds to two decimal places. Addresses and versions have more than one point and are left as

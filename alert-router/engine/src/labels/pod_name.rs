@@ -1,5 +1,7 @@
 //! The names that Kubernetes generates for pods and jobs.
 
+use gjallarhorn_text::is_digits;
+
 /// The characters of the names that Kubernetes generates (`k8s.io/apimachinery/pkg/util/rand`).
 pub(super) const GENERATED: &str = "bcdfghjklmnpqrstvwxz2456789";
 /// The longest name that Kubernetes generates.
@@ -40,7 +42,7 @@ fn is_generated(part: &str) -> bool {
 
 /// A cron job names its jobs by the minutes since 1970.
 pub(super) fn is_scheduled_time(part: &str) -> bool {
-    part.len() == 8 && part.bytes().all(|byte| byte.is_ascii_digit())
+    part.len() == 8 && is_digits(part)
 }
 
 pub(super) fn without_suffix(name: &str, is_suffix: impl Fn(&str) -> bool) -> &str {

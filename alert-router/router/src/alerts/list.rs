@@ -6,6 +6,7 @@ use anyhow::Result;
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::settings::Case;
 use gjallarhorn_service::config::Span;
+use gjallarhorn_service::text::columns;
 
 use super::catalogue::catalogue;
 use super::source::{SETTINGS, Source};
@@ -35,28 +36,14 @@ pub fn table(source: &Source) -> Result<String> {
             );
         }
     }
-    let width = |column: usize| {
-        rows.iter()
-            .map(|row| row[column].chars().count())
-            .max()
-            .unwrap_or_default()
-    };
-    let widths: [usize; 6] = std::array::from_fn(width);
-    let line = |row: &[String; 6]| {
-        let cells: String = row
-            .iter()
-            .zip(widths)
-            .map(|(cell, width)| format!("{cell:width$}  "))
-            .collect();
-        format!("{}\n", cells.trim_end())
-    };
+
     let file = source
         .file
         .as_ref()
         .map_or_else(|| SETTINGS.to_owned(), |file| file.display().to_string());
     Ok(format!(
         "{}\n* is your setting. To change one, edit {file} and run `sudo gjallarhorn-router alerts apply`.\n",
-        rows.iter().map(line).collect::<String>()
+        columns(&rows, "", usize::MAX)
     ))
 }
 

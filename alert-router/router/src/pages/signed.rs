@@ -57,12 +57,7 @@ impl Key {
     /// The signature of a path.
     #[must_use]
     pub fn sign(&self, path: &str) -> String {
-        let signature = hmac::sign(&self.0, path.as_bytes());
-        signature
-            .as_ref()
-            .iter()
-            .map(|byte| format!("{byte:02x}"))
-            .collect()
+        hex::encode(hmac::sign(&self.0, path.as_bytes()))
     }
 
     /// The parts of `/PART/…/SECONDS/SIGNATURE` before `SECONDS`, the end of its validity; `None`

@@ -25,7 +25,7 @@ impl Running {
     pub(crate) fn of(content: &Content, complete: bool) -> Running {
         let digest = Sha256::digest(&content.text);
         Running {
-            sha256: digest.iter().map(|byte| format!("{byte:02x}")).collect(),
+            sha256: hex::encode(digest),
             complete,
         }
     }

@@ -49,12 +49,7 @@ pub(crate) fn encode(fields: &[(&str, &[u8])], name: &str, file: &File) -> (Stri
         .iter()
         .fold(Sha256::new(), |hash, (_, value)| hash.chain_update(value));
     let hash = hash.chain_update(&file.bytes).finalize();
-    let boundary = hash
-        .iter()
-        .take(12)
-        .fold(String::from("gjallarhorn-"), |text, byte| {
-            text + &format!("{byte:02x}")
-        });
+    let boundary = format!("gjallarhorn-{}", hex::encode(&hash[..12]));
     let head =
         |name: &str| format!("--{boundary}\r\nContent-Disposition: form-data; name=\"{name}\"");
     let mut bytes = Vec::with_capacity(file.bytes.len() + 8192);

@@ -154,7 +154,7 @@ pub fn arguments_of(
     state: &Path,
 ) -> Result<Vec<String>, Failure> {
     let text = |path: &Path| {
-        let malformed = || Failure::new(FailureKind::Malformed, "use", path.display().to_string());
+        let malformed = || Failure::at(FailureKind::Malformed, "use", path);
         path.to_str().map(str::to_owned).ok_or_else(malformed)
     };
     let mut arguments = vec![verb.to_owned(), text(folder)?];

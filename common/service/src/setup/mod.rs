@@ -13,7 +13,7 @@ pub use groups::Groups;
 pub use step::Step;
 
 use crate::bounded;
-use crate::failure::{Failure, FailureKind};
+use crate::failure::Failure;
 
 /// The largest file that is changed.
 const LIMIT_BYTES: usize = 1024 * 1024;
@@ -129,7 +129,7 @@ impl Setup<'_> {
 pub fn current(path: &Path) -> Result<Option<String>, Failure> {
     match bounded::read_text(path, LIMIT_BYTES) {
         Ok(text) => Ok(Some(text)),
-        Err(failure) if failure.kind == FailureKind::Absent => Ok(None),
+        Err(failure) if failure.is_absent() => Ok(None),
         Err(failure) => Err(failure),
     }
 }

@@ -99,7 +99,7 @@ impl Ask for Arc<Mutex<Kernel>> {
 fn if_told(reply: Result<Reply, Failure>) -> Result<Option<Reply>, Failure> {
     match reply {
         Ok(reply) => Ok((reply.errno == 0).then_some(reply)),
-        Err(failure) if failure.kind == FailureKind::Absent => Ok(None),
+        Err(failure) if failure.is_absent() => Ok(None),
         Err(failure) => Err(failure),
     }
 }

@@ -84,10 +84,18 @@ struct Command([u8; COMMAND_BYTES]);
 /// written to `buffer`, which is reused for every call: allocating new memory would take as long as
 /// the call itself.
 pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) -> Reply {
+    buffer.clear();
+    // The kernel would read another name, or none that ends.
+    if name.len() >= NAME_BYTES || name.contains('\0') {
+        return Reply {
+            errno: Errno::ENAMETOOLONG as i32,
+            cookie: 0,
+            packed: buffer,
+        };
+    }
     if let Call::Datasets(cookie) | Call::Snapshots(cookie) = call {
         return page(device, call, cookie, name, buffer);
     }
-    buffer.clear();
     if let Call::Objects(most) = call {
         return objects(device, most, name, buffer);
     }
@@ -111,16 +119,7 @@ pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) 
 /// buffer was too small. `buffer` must be empty.
 fn ask(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) -> (Reply, u64) {
     let mut command = Command([0; COMMAND_BYTES]);
-    if name.len() >= NAME_BYTES || name.contains('\0') {
-        return (
-            Reply {
-                errno: Errno::ENAMETOOLONG as i32,
-                cookie: 0,
-                packed: buffer,
-            },
-            0,
-        );
-    }
+
     put(&mut command, at::NAME, name.as_bytes());
     put(
         &mut command,
@@ -190,20 +189,14 @@ const SIMPLE: [usize; 2] = [13668, 13684];
 /// One page of the list of `name`, from the position `cookie` on. In the reply, `cookie` is the
 /// position of the next page and `errno` is 0 if there may be one, or `ESRCH` at the end of the
 /// list.
-fn page(device: &File, call: Call, cookie: u64, name: &str, mut packed: Vec<u8>) -> Reply {
-    packed.clear();
+fn page(device: &File, call: Call, cookie: u64, name: &str, packed: Vec<u8>) -> Reply {
     let begun = Timestamp::now();
     let mut reply = Reply {
         errno: 0,
         cookie,
         packed,
     };
-    if name.len() >= NAME_BYTES || name.contains('\0') {
-        return Reply {
-            errno: Errno::ENAMETOOLONG as i32,
-            ..reply
-        };
-    }
+
     let mut simple = true;
     for _ in 0..PAGE {
         let mut command = next(device, call, reply.cookie, name, simple);
@@ -259,12 +252,7 @@ fn objects(device: &File, most: u64, name: &str, packed: Vec<u8>) -> Reply {
         cookie: 0,
         packed,
     };
-    if name.len() >= NAME_BYTES || name.contains('\0') {
-        return Reply {
-            errno: Errno::ENAMETOOLONG as i32,
-            ..reply
-        };
-    }
+
     let mut object = 0_u64;
     while reply.cookie < most {
         let mut command = Command([0; COMMAND_BYTES]);

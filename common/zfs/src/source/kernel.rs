@@ -293,14 +293,8 @@ pub(super) fn reply(folder: &Path, call: Call, pool: &str) -> Result<Reply, Fail
     };
     let path = folder.join(format!("{pool}.{ending}"));
     if pool.split('/').any(|part| matches!(part, "" | "." | "..")) {
-        return Err(Failure::new(
-            FailureKind::Refused,
-            "read",
-            path.display().to_string(),
-        ));
+        return Err(Failure::at(FailureKind::Refused, "read", &path));
     }
     let bytes = bounded::read(&path, LIMIT)?;
-    Reply::from_recording(&bytes).map_err(|error| {
-        Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error)
-    })
+    Reply::from_recording(&bytes).map_err(|error| Failure::malformed(&path).because(error))
 }

@@ -115,11 +115,7 @@ impl Machine {
         let folder = self.kstats();
         let names = folders(&folder).map_err(|error| Failure::io("list", &folder, error))?;
         if names.len() > POOLS_LIMIT {
-            return Err(Failure::new(
-                FailureKind::Oversized,
-                "list",
-                folder.display().to_string(),
-            ));
+            return Err(Failure::at(FailureKind::Oversized, "list", &folder));
         }
         // Only the folders of pools have a file `state`. While the kernel tries an import, it gives
         // the pool a name with `$`.
@@ -135,7 +131,7 @@ impl Machine {
     /// The module is there, and its pools cannot be listed.
     pub fn pools_or_none(&self) -> Result<Vec<String>, Failure> {
         match self.pools() {
-            Err(failure) if failure.kind == FailureKind::Absent => Ok(Vec::new()),
+            Err(failure) if failure.is_absent() => Ok(Vec::new()),
             listed => listed,
         }
     }
@@ -198,7 +194,7 @@ impl Machine {
             |kind, why: String| Err(Failure::new(kind, "ask", format!("pool {name}")).because(why));
         let files = self.pool(name, now);
         match files.state {
-            Err(failure) if failure.kind == FailureKind::Absent => {
+            Err(failure) if failure.is_absent() => {
                 failed(failure.kind, "it is not imported".to_owned())
             }
             Err(failure) => Err(failure),
@@ -225,9 +221,7 @@ impl Machine {
     #[must_use]
     pub fn explain_absence(&self, pool: &str, failure: Failure) -> Failure {
         let namespace = fs::read_link(self.root.join("proc/self/ns/user"));
-        if failure.kind != FailureKind::Absent
-            || !namespace.is_ok_and(|name| name != Path::new(HOST_USERS))
-        {
+        if !failure.is_absent() || !namespace.is_ok_and(|name| name != Path::new(HOST_USERS)) {
             return failure;
         }
         Failure::new(failure.kind, "ask for", pool).because(
@@ -266,7 +260,7 @@ impl Machine {
         let seconds = find(&text).and_then(|word| word.trim().parse::<f64>().ok());
         seconds
             .and_then(|seconds| Duration::try_from_secs_f64(seconds).ok())
-            .ok_or_else(|| Failure::new(FailureKind::Malformed, "read", path.display().to_string()))
+            .ok_or_else(|| Failure::malformed(&path))
     }
 
     fn kstats(&self) -> PathBuf {
@@ -286,9 +280,7 @@ fn read<T>(
     parse: impl FnOnce(&[u8]) -> Result<T, Malformed>,
 ) -> Result<T, Failure> {
     let bytes = bounded::read(path, limit)?;
-    parse(&bytes).map_err(|error| {
-        Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error)
-    })
+    parse(&bytes).map_err(|error| Failure::malformed(path).because(error))
 }
 
 /// Whether `root` is a recording: `dev/zfs` is a folder, or, if the device did not answer, it is

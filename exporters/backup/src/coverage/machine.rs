@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use gjallarhorn_host::mounts::{self, Mount};
+use gjallarhorn_host::mounts::Mount;
 use gjallarhorn_host::root::Root;
 
 use super::disks::{Disks, Naming, Store, mount_of};
@@ -10,9 +10,6 @@ use super::lookup::{Lookup, Places};
 use crate::model::Storage;
 use crate::model::original::Claim;
 use crate::source::store::place::storage_at;
-
-/// Enough for a host with many containers.
-const MOUNTS_LIMIT: usize = 4 << 20;
 
 /// Reads this machine.
 #[derive(Debug)]
@@ -51,16 +48,7 @@ impl Machine {
 
     /// None are known in a container without the files of its host.
     fn mounts(&self) -> Vec<Mount> {
-        let file = if self.root.is_own() {
-            "proc/self/mountinfo"
-        } else {
-            "proc/1/mountinfo"
-        };
-        let mounts = self
-            .root
-            .read(file, MOUNTS_LIMIT)
-            .map(|text| mounts::parse(&text))
-            .unwrap_or_default();
+        let mounts = self.root.mounts().unwrap_or_default();
         let is_container = mounts.iter().any(|mount| mount.point == "/etc/hostname");
         if is_container { Vec::new() } else { mounts }
     }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use gjallarhorn_metrics::Snapshot;
-use gjallarhorn_service::text::{ago, bytes, span};
+use gjallarhorn_service::text::{ago, bytes, columns, span};
 
 use super::outlook::Outlook;
 use super::verdict::{DataCopy, Row};
@@ -212,22 +212,7 @@ pub(super) fn table(rows: &[Row], now: i64) -> String {
     let lines: Vec<[String; 7]> = std::iter::once(head)
         .chain(rows.iter().map(cells))
         .collect();
-    let widths: [usize; 7] = std::array::from_fn(|column| {
-        lines
-            .iter()
-            .map(|line| line[column].chars().count())
-            .max()
-            .unwrap_or(0)
-    });
-    let mut out = String::new();
-    for line in &lines {
-        let padded: Vec<String> = line
-            .iter()
-            .zip(widths)
-            .map(|(cell, width)| format!("{cell:<0$}", width.min(50)))
-            .collect();
-        let _ = writeln!(out, "  {}", padded.join("  ").trim_end());
-    }
+    let mut out = columns(&lines, "  ", 50);
     let reasons: BTreeSet<Reason> = rows
         .iter()
         .map(|row| row.reason)

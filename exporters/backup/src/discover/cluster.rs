@@ -116,7 +116,7 @@ struct Object {
 /// The objects of a list. A kind that the cluster does not know has none.
 fn found<T>(list: Result<Vec<T>, Failure>, findings: &Shared) -> Vec<T> {
     list.unwrap_or_else(|failure| {
-        if failure.kind != FailureKind::Absent {
+        if !failure.is_absent() {
             unread(findings, &failure);
         }
         Vec::new()

@@ -4,12 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use gjallarhorn_host::mounts::{self, Mount};
-use gjallarhorn_host::root::Root;
-
 use super::Findings;
 
-const MOUNTS_LIMIT: usize = 4 << 20;
 /// Parts of the options that choose files or datasets.
 const CHOOSING: [&str; 8] = [
     "clude",
@@ -77,18 +73,6 @@ pub(super) fn originals(program: &str, arguments: &[String]) -> Vec<Original> {
             is_recursive: is_recursive && program == "syncoid",
         })
         .collect()
-}
-
-/// The file systems of a machine; none if they cannot be read.
-pub(super) fn mounts(root: &Root) -> Vec<Mount> {
-    let file = if root.is_own() {
-        "proc/self/mountinfo"
-    } else {
-        "proc/1/mountinfo"
-    };
-    root.read(file, MOUNTS_LIMIT)
-        .map(|text| mounts::parse(&text))
-        .unwrap_or_default()
 }
 
 /// The lines with `covers`. They have only names of datasets that exist, so no other word of a

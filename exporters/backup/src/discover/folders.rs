@@ -72,7 +72,7 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
                 );
             }
             Err(failure) if failure.kind == FailureKind::Denied => denied.push(folder),
-            Err(failure) if failure.kind != FailureKind::Absent => unread(findings, &failure),
+            Err(failure) if !failure.is_absent() => unread(findings, &failure),
             _ => {}
         }
     }

@@ -8,7 +8,7 @@ use jiff::tz::TimeZone;
 
 use super::cron_line::CronLine;
 use super::script::{Scripts, Work, text_of};
-use super::{Shared, covers, unread};
+use super::{Shared, unread};
 use crate::model::Schedule;
 use crate::model::schedule::time_zone;
 use crate::parse::calendar;
@@ -86,7 +86,7 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
         scripts: Scripts::new(&root, MOST_FILES),
         findings,
     };
-    lock(findings).mounts = covers::mounts(&root);
+    lock(findings).mounts = root.mounts().unwrap_or_default();
     search.timers();
     search.crontabs();
     search.periodic();

@@ -314,7 +314,7 @@ impl<'r> Scripts<'r> {
             .filter(|path| self.files > 0 && !path.contains('$'))?;
         let text = match text_of(self.root, below, SCRIPT_LIMIT) {
             Ok(text) => Some(Rc::from(text)),
-            Err(failure) if failure.kind == FailureKind::Absent => return None,
+            Err(failure) if failure.is_absent() => return None,
             Err(failure) => {
                 self.unread
                     .extend(Some(failure).filter(|failure| failure.kind == FailureKind::Denied));

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_service::{FailureKind, lock};
+use gjallarhorn_service::lock;
 use gjallarhorn_zfs::source::datasets::Datasets;
 use gjallarhorn_zfs::source::machine::Machine;
 use jiff::Timestamp;
@@ -27,7 +27,7 @@ type Copies<'a> = BTreeMap<&'a str, Option<&'a str>>;
 /// Looks through all pools.
 pub(super) fn search(paths: &Paths, findings: &Shared) {
     match Machine::new(&paths.root).pools() {
-        Err(failure) if failure.kind == FailureKind::Absent => {}
+        Err(failure) if failure.is_absent() => {}
         Ok(pools) if pools.is_empty() => {}
         pools => match pools.and_then(|_| child::datasets(paths)) {
             Ok(mut datasets) => propose(

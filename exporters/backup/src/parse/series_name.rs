@@ -1,6 +1,8 @@
 //! Which backups are made by the same job: their names differ only in a date, a counter, an id or
 //! the compression.
 
+use gjallarhorn_text::is_digits;
+
 use super::file_name::{has, is_packed};
 
 const MONTHS_AND_DAYS: &str = "\
@@ -30,7 +32,7 @@ struct Word<'n> {
 
 impl Word<'_> {
     fn digits(&self) -> usize {
-        if self.text.bytes().all(|byte| byte.is_ascii_digit()) {
+        if is_digits(self.text) {
             self.text.len()
         } else {
             0

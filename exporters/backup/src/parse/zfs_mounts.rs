@@ -1,7 +1,7 @@
 //! Where ZFS datasets are mounted. Formats: proc_pid_mountinfo(5) and fstab(5).
 
+use gjallarhorn_host::fstab::lines;
 use gjallarhorn_host::mounts::{self, Mount};
-use gjallarhorn_host::octal::unescape;
 
 /// Each dataset that is mounted as a whole, with its mount point, in the order of mounting.
 /// Snapshots, and folders that are mounted a second time, are left out.
@@ -16,21 +16,9 @@ pub fn mounted(mountinfo: &[u8]) -> impl Iterator<Item = (String, String)> {
 
 /// The datasets in `/etc/fstab`, with their mount points.
 pub fn in_fstab(fstab: &[u8]) -> impl Iterator<Item = (String, String)> {
-    lines(fstab).filter_map(|fields| match fields[..] {
-        [dataset, point, b"zfs", ..] if !dataset.starts_with(b"#") => {
-            Some((unescape(dataset), unescape(point)))
-        }
-        _ => None,
-    })
-}
-
-fn lines(text: &[u8]) -> impl Iterator<Item = Vec<&[u8]>> {
-    let lines = text.split(|byte| *byte == b'\n');
-    lines.map(|line| {
-        line.split(u8::is_ascii_whitespace)
-            .filter(|field| !field.is_empty())
-            .collect()
-    })
+    lines(fstab)
+        .filter(|line| line.kind == "zfs")
+        .map(|line| (line.source, line.point))
 }
 
 #[cfg(test)]

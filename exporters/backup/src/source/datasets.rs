@@ -134,10 +134,7 @@ pub(crate) fn survey_pools(
     surveys: &mut BTreeMap<String, Survey>,
     now: Timestamp,
 ) -> Result<(Tree, Vec<(String, Failure)>), Failure> {
-    let pools = match datasets.machine().pools() {
-        Err(failure) if failure.kind == FailureKind::Absent => Vec::new(),
-        pools => pools?,
-    };
+    let pools = datasets.machine().pools_or_none()?;
     let (mut all, mut unreadable) = (Tree::new(), Vec::new());
     for pool in pools {
         match survey_pool(datasets, &pool, surveys, now) {

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use gjallarhorn_service::config::Size;
-use gjallarhorn_service::{Failure, FailureKind, bounded};
+use gjallarhorn_service::{Failure, bounded};
 use jiff::{SignedDuration, Timestamp};
 use nix::sys::statvfs::statvfs;
 use schemars::JsonSchema;
@@ -206,9 +206,7 @@ fn canary(file: &Path) -> Result<Option<Backup>, Failure> {
         return Ok(None);
     };
     let expected = "expected the time, as `date +%s` or `date -Is` writes it";
-    let malformed = || {
-        Failure::new(FailureKind::Malformed, "read", file.display().to_string()).because(expected)
-    };
+    let malformed = || Failure::malformed(file).because(expected);
     Ok(Some(Backup::new(
         canary::time(&bytes).ok_or_else(malformed)?,
         Outcome::Ok,
@@ -219,11 +217,7 @@ fn canary(file: &Path) -> Result<Option<Backup>, Failure> {
 /// known: a disk is not mounted.
 fn if_there<T>(file: &Path, read: Result<T, Failure>) -> Result<Option<T>, Failure> {
     match read {
-        Err(failure)
-            if failure.kind == FailureKind::Absent && file.parent().is_some_and(Path::is_dir) =>
-        {
-            Ok(None)
-        }
+        Err(failure) if failure.is_absent() && file.parent().is_some_and(Path::is_dir) => Ok(None),
         read => read.map(Some),
     }
 }
@@ -271,7 +265,7 @@ impl Files {
 
     /// Says where a pattern belongs that was written into the path.
     fn with_advice(&self, failure: Failure) -> Failure {
-        match failure.kind == FailureKind::Absent && self.config.location().contains(['*', '%']) {
+        match failure.is_absent() && self.config.location().contains(['*', '%']) {
             true => failure.because(
                 "`newest-in` is the directory itself; write the pattern for its files as `name`",
             ),

@@ -174,7 +174,7 @@ impl Folder {
         let names = match bounded::list(folder, limit) {
             // Without the folder around it the store itself is missing: a disk that is not mounted
             // has no backups to count.
-            Err(failure) if failure.kind == FailureKind::Absent && self.0.is_dir() => {
+            Err(failure) if failure.is_absent() && self.0.is_dir() => {
                 return Ok(Vec::new());
             }
             names => names?,

@@ -150,7 +150,7 @@ impl Config {
                 };
                 match api.list(&DATA_UPLOADS, namespace).await {
                     // Velero has this kind since 1.12.
-                    Err(failure) if failure.kind == FailureKind::Absent => {}
+                    Err(failure) if failure.is_absent() => {}
                     uploads => installation.volumes.extend(uploads?),
                 }
                 let claims = claims::if_allowed(api, None).await?;
@@ -159,7 +159,7 @@ impl Config {
                     // The permissions of earlier releases lack this kind, and Velero has it since
                     // 1.10.
                     Err(failure) if failure.kind == FailureKind::Denied => None,
-                    Err(failure) if failure.kind == FailureKind::Absent => Some(Vec::new()),
+                    Err(failure) if failure.is_absent() => Some(Vec::new()),
                     listed => Some(listed?),
                 };
                 Ok((installation, claims, jobs, repositories))

@@ -12,7 +12,7 @@ use gjallarhorn_service::address::encoded;
 use gjallarhorn_service::http::{Head, HeaderMap, Method};
 use gjallarhorn_service::roles::Roles;
 use gjallarhorn_service::text::span;
-use gjallarhorn_service::{Failure, FailureKind, Timestamp, runtime};
+use gjallarhorn_service::{Failure, Timestamp, runtime};
 use serde::Deserialize;
 
 use super::{print, running};
@@ -150,7 +150,7 @@ fn check_once(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Re
         return Ok(cannot("this program was built without the role quorum"));
     };
     if (kind.look)(&assembly::settings(options)?, &paths.root)
-        .is_err_and(|failure| failure.kind == FailureKind::Absent)
+        .is_err_and(|failure| failure.is_absent())
     {
         return Ok(cannot(
             "this machine has no MicroK8s and no etcd that this user may read, run this on a node of the cluster",

@@ -1,7 +1,7 @@
 //! A TCP connection with one deadline for everything: opening it, and all reading and writing.
 
 use std::io::{self, Read, Write};
-use std::net::TcpStream;
+use std::net::{TcpStream, UdpSocket};
 use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
@@ -34,6 +34,17 @@ impl Deadline {
         } else {
             Ok(left)
         }
+    }
+
+    /// The next datagram. `TimedOut` if none arrives before the deadline.
+    pub(super) fn receive<'a>(
+        self,
+        socket: &UdpSocket,
+        buffer: &'a mut [u8],
+    ) -> io::Result<&'a [u8]> {
+        socket.set_read_timeout(Some(self.left()?))?;
+        let length = in_time(socket.recv(buffer))?;
+        Ok(&buffer[..length])
     }
 }
 

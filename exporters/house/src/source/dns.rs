@@ -29,17 +29,12 @@ pub fn resolve(server: SocketAddr, name: &str, timeout: Duration) -> io::Result<
     socket.send(&dns::question(id, name))?;
     let mut message = [0; 512];
     loop {
-        socket.set_read_timeout(Some(deadline.left()?))?;
-        match socket
-            .recv(&mut message)
-            .map(|length| dns::answer(id, &message[..length]))
-        {
-            Ok(Some(Answer::Resolved)) => return Ok(began.elapsed()),
-            Ok(Some(Answer::Failed(code))) => {
+        match dns::answer(id, deadline.receive(&socket, &mut message)?) {
+            Some(Answer::Resolved) => return Ok(began.elapsed()),
+            Some(Answer::Failed(code)) => {
                 return Err(io::Error::other(format!("the server answers {code}")));
             }
-            Err(error) if error.kind() != io::ErrorKind::WouldBlock => return Err(error),
-            _ => {}
+            None => {}
         }
     }
 }

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use gjallarhorn_host::mounts;
 use gjallarhorn_host::root::{Root, absent_is};
-use gjallarhorn_service::{Failure, FailureKind, bounded};
+use gjallarhorn_service::{Failure, bounded};
 
 const FOLDER: &str = "sys/fs/ext4";
 /// The largest attribute: one number.
@@ -93,13 +93,14 @@ fn number(root: &Root, device: &str, attribute: &str) -> Result<u64, Failure> {
     let number = std::str::from_utf8(&text)
         .ok()
         .and_then(|text| text.trim_end().parse().ok());
-    number.ok_or_else(|| Failure::new(FailureKind::Malformed, "read", path.display().to_string()))
+    number.ok_or_else(|| Failure::malformed(&path))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::role::tests::Host;
+    use gjallarhorn_service::FailureKind;
 
     #[test]
     fn a_device_is_found_among_the_mounts_by_its_number() {

@@ -57,11 +57,11 @@ fn ping(address: IpAddr, timeout: Duration) -> io::Result<Duration> {
     socket.send(&[request, 0, 0, 0, 0, 0, 0, 1])?;
     let mut answer = [0; 64];
     loop {
-        socket.set_read_timeout(Some(deadline.left()?))?;
-        match socket.recv(&mut answer) {
-            Ok(length) if answer[..length].first() == Some(&reply) => return Ok(began.elapsed()),
-            Err(error) if error.kind() != io::ErrorKind::WouldBlock => return Err(error),
-            _ => {}
+        if deadline
+            .receive(&socket, &mut answer)?
+            .starts_with(&[reply])
+        {
+            return Ok(began.elapsed());
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use gjallarhorn_host::octal;
+use gjallarhorn_host::fstab::lines;
 
 /// A line that turns swap on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,85 +18,37 @@ pub struct Entry {
 /// ignored, as by systemd and swapon.
 #[must_use]
 pub fn swap_entries(bytes: &[u8]) -> Vec<Entry> {
-    let lines = bytes.split(|byte| *byte == b'\n').enumerate();
-    lines
-        .filter_map(|(index, line)| {
-            Some(Entry {
-                what: swap(line)?,
-                line: index + 1,
-            })
+    lines(bytes)
+        .filter(|line| line.kind == "swap" && !line.has_option("noauto"))
+        .map(|line| Entry {
+            what: line.source,
+            line: line.number,
         })
         .collect()
-}
-
-fn swap(line: &[u8]) -> Option<String> {
-    let mut fields = line
-        .split(u8::is_ascii_whitespace)
-        .filter(|field| !field.is_empty());
-    let what = fields.next().filter(|what| !what.starts_with(b"#"))?;
-    let _mount_point = fields.next()?;
-    let form = fields.next()?;
-    let mut options = fields
-        .next()
-        .unwrap_or_default()
-        .split(|byte| *byte == b',');
-    (form == b"swap" && !options.any(|option| option == b"noauto")).then(|| octal::unescape(what))
 }
 
 /// Whether the file system at a mount point should be writable; `None` if no line has it.
 #[must_use]
 pub fn is_writable(bytes: &[u8], point: &str) -> Option<bool> {
-    bytes.split(|byte| *byte == b'\n').find_map(|line| {
-        let mut fields = line
-            .split(u8::is_ascii_whitespace)
-            .filter(|field| !field.is_empty());
-        if fields.next()?.starts_with(b"#")
-            || Path::new(&octal::unescape(fields.next()?)) != Path::new(point)
-        {
-            return None;
-        }
-        Some(
-            !fields
-                .nth(1)
-                .unwrap_or_default()
-                .split(|byte| *byte == b',')
-                .any(|option| option == b"ro"),
-        )
-    })
+    let line = lines(bytes).find(|line| Path::new(&line.point) == Path::new(point))?;
+    Some(!line.has_option("ro"))
 }
 
 /// The mount point and the type of each file system that is mounted at boot and stays mounted.
 pub(crate) fn permanent_mounts(bytes: &[u8]) -> Vec<(String, String)> {
-    const NOT_PERMANENT: [&[u8]; 3] = [
-        b"noauto",
-        b"x-systemd.automount",
-        b"comment=systemd.automount",
-    ];
-    let mount = |line: &[u8]| {
-        let mut fields = line
-            .split(u8::is_ascii_whitespace)
-            .filter(|field| !field.is_empty());
-        let what = fields.next()?;
-        let point = octal::unescape(fields.next()?);
-        let kind = octal::unescape(fields.next().unwrap_or(b"auto"));
-        let mut options = fields
-            .next()
-            .unwrap_or_default()
-            .split(|byte| *byte == b',');
-        if what.starts_with(b"#")
-            || !point.starts_with('/')
-            || options.any(|option| NOT_PERMANENT.contains(&option))
+    const NOT_PERMANENT: [&str; 3] = ["noauto", "x-systemd.automount", "comment=systemd.automount"];
+    let mut mounts = Vec::new();
+    for line in lines(bytes) {
+        if !line.point.starts_with('/')
+            || NOT_PERMANENT.iter().any(|option| line.has_option(option))
         {
-            return None;
+            continue;
         }
         // Without a slash at its end, as in the kernel's list.
-        let point: PathBuf = Path::new(&point).components().collect();
-        Some((point.to_string_lossy().into_owned(), kind))
-    };
-    bytes
-        .split(|byte| *byte == b'\n')
-        .filter_map(mount)
-        .collect()
+        let point: PathBuf = Path::new(&line.point).components().collect();
+        mounts.push((point.to_string_lossy().into_owned(), line.kind));
+    }
+    mounts
 }
 
 /// The device in the first field. A tag such as `UUID=…` becomes the path of the link that udev

@@ -1,8 +1,6 @@
 //! `/etc/machine-id`, which is the same on two hosts if their disks are copies. Format:
 //! machine-id(5).
 
-use std::fmt::Write as _;
-
 use sha2::{Digest as _, Sha256};
 
 use super::Malformed;
@@ -39,18 +37,11 @@ pub fn short_hash(text: &str) -> Result<String, Malformed> {
         };
         return Err(Malformed::new("32 hexadecimal digits", found));
     }
-    let mut shown = String::with_capacity(SHOWN);
-    for byte in Sha256::new()
+    let hash = Sha256::new()
         .chain_update(PURPOSE)
         .chain_update(id)
-        .finalize()
-        .iter()
-        .take(SHOWN / 2)
-    {
-        // Writing to a string cannot fail.
-        let _ = write!(shown, "{byte:02x}");
-    }
-    Ok(shown)
+        .finalize();
+    Ok(hex::encode(&hash[..SHOWN / 2]))
 }
 
 #[cfg(test)]

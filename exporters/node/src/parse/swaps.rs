@@ -5,6 +5,7 @@
 //! file was deleted, ` (deleted)` follows the path.
 
 use gjallarhorn_host::octal;
+use gjallarhorn_text::is_digits;
 
 use super::Malformed;
 use crate::labels::Kind;
@@ -103,15 +104,13 @@ fn kind(path: &str, form: &[u8]) -> Option<Kind> {
 #[must_use]
 pub fn is_zram(path: &str) -> bool {
     let number = path.strip_prefix("/dev/zram");
-    number.is_some_and(|number| {
-        !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit())
-    })
+    number.is_some_and(is_digits)
 }
 
 fn kibibytes(field: &[u8]) -> Option<u64> {
     let digits = std::str::from_utf8(field)
         .ok()
-        .filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()))?;
+        .filter(|text| is_digits(text))?;
     digits.parse::<u64>().ok()?.checked_mul(1024)
 }
 

@@ -1,6 +1,7 @@
 //! The swap devices that `systemd-zram-generator` creates at boot. Format: zram-generator.conf(5).
 
 use gjallarhorn_host::ini::Ini;
+use gjallarhorn_text::is_digits;
 
 /// The devices (`zram0` and so on) by the merged settings.
 ///
@@ -24,9 +25,7 @@ pub fn devices(settings: &Ini, memory: Option<u64>, switch: Option<bool>) -> Vec
 
 fn is_device(name: &str) -> bool {
     let number = name.strip_prefix("zram");
-    number.is_some_and(|number| {
-        !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit())
-    })
+    number.is_some_and(is_digits)
 }
 
 fn is_swap(settings: &Ini, name: &str) -> bool {

@@ -1,5 +1,7 @@
 //! Numbers in files of sysfs.
 
+use gjallarhorn_text::is_digits;
+
 use super::ParseError;
 
 /// A sensor without a value reports an impossible temperature: an NVMe disk 65261.85 °C, and
@@ -17,7 +19,7 @@ pub fn integer(content: &[u8]) -> Result<i64, ParseError> {
     let text =
         std::str::from_utf8(content.trim_ascii()).map_err(|_| ParseError::malformed(content))?;
     let digits = text.strip_prefix('-').unwrap_or(text);
-    let plain = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let plain = is_digits(digits);
     plain
         .then(|| text.parse().ok())
         .flatten()

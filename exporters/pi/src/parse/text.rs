@@ -4,6 +4,8 @@
 //! value can be `nan`. Everything that does not have exactly the documented format is rejected: no
 //! sign, no exponent, nothing after the unit.
 
+use gjallarhorn_text::is_digits;
+
 use super::ParseError;
 use super::throttle::Bits;
 
@@ -98,10 +100,6 @@ pub(super) fn decimal(text: &str) -> Option<f64> {
     (is_digits(whole) && is_digits(fraction) && text.len() <= 32)
         .then(|| text.parse().ok())
         .flatten()
-}
-
-fn is_digits(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 #[cfg(test)]

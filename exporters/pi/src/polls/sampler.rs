@@ -120,7 +120,7 @@ impl SensorFile {
         let read = pi.read(source, || {
             if let Some(path) = &self.path {
                 match value(path, &parse) {
-                    Err(failure) if failure.kind == FailureKind::Absent => {}
+                    Err(failure) if failure.is_absent() => {}
                     read => return read,
                 }
             }

@@ -240,14 +240,14 @@ pub fn optional<T>(
 ) -> Result<Option<T>, Failure> {
     match value(path, parse) {
         Ok(value) => Ok(Some(value)),
-        Err(failure) if failure.kind == FailureKind::Absent => Ok(None),
+        Err(failure) if failure.is_absent() => Ok(None),
         Err(failure) => Err(failure),
     }
 }
 
 /// The failure for a file that cannot be parsed.
 fn parse_failure(path: &Path, error: ParseError) -> Failure {
-    Failure::new(error.kind(), "read", path.display().to_string()).because(error)
+    Failure::at(error.kind(), "read", path).because(error)
 }
 
 fn find_by_name(all: Vec<ClassDevice>, name: &str) -> Option<PathBuf> {

@@ -8,8 +8,8 @@
 
 use std::path::{Path, PathBuf};
 
+use gjallarhorn_service::bounded;
 use gjallarhorn_service::failure::chain;
-use gjallarhorn_service::{FailureKind, bounded};
 use nix::errno::Errno;
 
 use crate::parse::answer::Outcome;
@@ -46,7 +46,7 @@ impl Recording {
     pub(super) fn answer(&self, question: Question, memory: Vec<u8>) -> Outcome {
         match bounded::read(&self.folder.join(question.name()), MAX_BYTES) {
             Ok(bytes) => outcome(question, &bytes, memory),
-            Err(failure) if failure.kind == FailureKind::Absent => unknown(question, memory),
+            Err(failure) if failure.is_absent() => unknown(question, memory),
             Err(failure) => Outcome::NotAsked(chain(&failure)),
         }
     }

@@ -58,7 +58,7 @@ pub fn read(der: &[u8]) -> Result<Certificate, Malformed> {
         not_before: validity.not_before.to_unix_duration().as_secs(),
         not_after: validity.not_after.to_unix_duration().as_secs(),
         names: names.into_iter().filter_map(dns).collect(),
-        fingerprint: hex(&Sha256::digest(der)),
+        fingerprint: hex::encode(Sha256::digest(der)),
     })
 }
 
@@ -67,16 +67,6 @@ fn dns(name: GeneralName) -> Option<String> {
         GeneralName::DnsName(name) => Some(name.to_string()),
         _ => None,
     }
-}
-
-fn hex(bytes: &[u8]) -> String {
-    use std::fmt::Write as _;
-    bytes
-        .iter()
-        .fold(String::with_capacity(2 * bytes.len()), |mut text, byte| {
-            let _ = write!(text, "{byte:02x}");
-            text
-        })
 }
 
 #[cfg(test)]
@@ -112,7 +102,7 @@ mod tests {
         assert_eq!(read.names, ["host1", "host1.local"]);
         assert_eq!(
             (read.fingerprint.len(), read.fingerprint.as_str()),
-            (64, hex(&Sha256::digest(issued.der())).as_str())
+            (64, hex::encode(Sha256::digest(issued.der())).as_str())
         );
     }
 

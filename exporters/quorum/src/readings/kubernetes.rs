@@ -6,7 +6,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use gjallarhorn_service::failure::chain;
-use gjallarhorn_service::{Failure, FailureKind, Timestamp};
+use gjallarhorn_service::{Failure, Timestamp};
 
 use super::{Reading, Readings};
 use crate::config::Config;
@@ -144,11 +144,7 @@ impl Readings {
             .files
             .as_ref()
             .map(|reading| &reading.value.api_address);
-        arguments.is_some_and(|read| {
-            !read
-                .as_ref()
-                .is_err_and(|failure| failure.kind == FailureKind::Absent)
-        })
+        arguments.is_some_and(|read| !read.as_ref().is_err_and(Failure::is_absent))
     }
 
     /// The addresses of the members, each with whether it did not answer the last probe. Before the

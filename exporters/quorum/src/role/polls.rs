@@ -94,9 +94,7 @@ fn snapd_poll(shared: &Arc<Shared>) -> Poll {
     let next = pace.clone();
     let round = move |now| {
         let channel = snapd::channel(&shared.root, SNAPD_TIMEOUT);
-        let has_failed = channel
-            .as_ref()
-            .is_err_and(|failure| failure.kind != FailureKind::Absent);
+        let has_failed = channel.as_ref().is_err_and(|failure| !failure.is_absent());
         next.set(if has_failed {
             SNAPD_RETRY
         } else {

@@ -119,7 +119,7 @@ impl IdentityFiles {
 }
 
 fn unusable(kind: FailureKind, path: &Path) -> Failure {
-    Failure::new(kind, "use", path.display().to_string())
+    Failure::at(kind, "use", path)
 }
 
 /// TLS 1.2 or 1.3. The certificate is both the trusted root and the client certificate.

@@ -10,7 +10,7 @@ use std::net::{IpAddr, SocketAddr, UdpSocket};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
-use gjallarhorn_service::{Failure, FailureKind, bounded};
+use gjallarhorn_service::{Failure, bounded};
 
 use super::with_hint;
 use crate::parse::certificate::{self, Certificate};
@@ -103,7 +103,7 @@ impl Microk8s {
     pub fn is_installed(&self) -> bool {
         !self
             .check_installed()
-            .is_err_and(|failure| failure.kind == FailureKind::Absent)
+            .is_err_and(|failure| failure.is_absent())
     }
 
     /// dqlite's data folder. If `args/k8s-dqlite` cannot be read, it is the default one.
@@ -195,7 +195,7 @@ impl Microk8s {
         let pem = bounded::read(&path, LIMIT_BYTES).map_err(with_hint)?;
         certificate::first(&pem)
             .map(|(_, certificate)| certificate)
-            .map_err(|error| malformed(&path).because(error))
+            .map_err(|error| Failure::malformed(&path).because(error))
     }
 
     /// The installed snap.
@@ -249,11 +249,7 @@ fn read<T>(
     parse: impl FnOnce(&str) -> Result<T, files::Malformed>,
 ) -> Result<T, Failure> {
     let text = bounded::read_text(path, LIMIT_BYTES).map_err(with_hint)?;
-    parse(&text).map_err(|error| malformed(path).because(error))
-}
-
-fn malformed(path: &Path) -> Failure {
-    Failure::new(FailureKind::Malformed, "read", path.display().to_string())
+    parse(&text).map_err(|error| Failure::malformed(path).because(error))
 }
 
 fn written(path: &Path) -> Option<Duration> {

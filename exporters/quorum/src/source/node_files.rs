@@ -108,12 +108,12 @@ impl NodeFiles {
             .certificates
             .iter()
             .map(|(file, read)| (*file, read.as_ref().err()));
-        let is_absent = |failure: &Failure| failure.kind == FailureKind::Absent;
+
         let optional = locks.into_iter().chain(certificates);
         // Each item adds twenty series, so the other certificates are items only while they cannot
         // be read.
         let is_item = |(file, failure): &(&str, Option<&Failure>)| match failure {
-            Some(failure) => !is_absent(failure),
+            Some(failure) => !failure.is_absent(),
             None => !file.ends_with(".crt") || MAIN_CERTIFICATES.contains(file),
         };
         outcomes.extend(optional.filter(is_item));
@@ -204,10 +204,7 @@ pub(crate) fn read_usage(root: &Path) -> Result<Vec<ServiceUsage>, Failure> {
 fn usage(groups: &Path, service: &'static str) -> Option<ServiceUsage> {
     let group = groups.join(format!("snap.microk8s.daemon-{service}.service"));
     let cpu = read(&group.join("cpu.stat"), cgroup::cpu);
-    if cpu
-        .as_ref()
-        .is_err_and(|failure| failure.kind == FailureKind::Absent)
-    {
+    if cpu.as_ref().is_err_and(Failure::is_absent) {
         return None;
     }
     let memory = read(&group.join("memory.current"), files::number);
@@ -230,7 +227,5 @@ where
     E: std::error::Error + Send + Sync + 'static,
 {
     let text = bounded::read_text(path, LIMIT_BYTES)?;
-    parse(&text).map_err(|error| {
-        Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error)
-    })
+    parse(&text).map_err(|error| Failure::malformed(path).because(error))
 }

@@ -115,12 +115,8 @@ impl DataFolder {
                 return Ok(store);
             }
         }
-        Err(Failure::new(
-            FailureKind::Timeout,
-            "read",
-            self.path.display().to_string(),
-        )
-        .because("its files change faster than they can be read"))
+        Err(Failure::at(FailureKind::Timeout, "read", &self.path)
+            .because("its files change faster than they can be read"))
     }
 
     /// Reads the folder once; `None` if its list of files changed meanwhile.
@@ -167,10 +163,11 @@ fn metadata(folder: &Path) -> Result<Option<Metadata>, Failure> {
         for name in ["metadata1", "metadata2"] {
             let path = folder.join(name);
             let bytes = match file::read_small(&path, 2 * raft::METADATA_BYTES) {
-                Err(failure) if failure.kind == FailureKind::Absent => continue,
+                Err(failure) if failure.is_absent() => continue,
                 bytes => bytes?,
             };
-            let one = raft::metadata(&bytes).map_err(|error| malformed(&path).because(error))?;
+            let one =
+                raft::metadata(&bytes).map_err(|error| Failure::malformed(&path).because(error))?;
             truncated |= one.is_none();
             found = newer(found, one);
         }
@@ -191,11 +188,7 @@ fn newer(one: Option<Metadata>, other: Option<Metadata>) -> Option<Metadata> {
 /// The size of the database in a snapshot, from the first bytes of the file.
 fn database_bytes(path: &Path) -> Result<u64, Failure> {
     let (head, size) = file::read_head(path, snapshot::HEAD_BYTES)?;
-    snapshot::content(&head, size).map_err(|error| malformed(path).because(error))
-}
-
-fn malformed(path: &Path) -> Failure {
-    Failure::new(FailureKind::Malformed, "read", path.display().to_string())
+    snapshot::content(&head, size).map_err(|error| Failure::malformed(path).because(error))
 }
 
 fn space(folder: &Path) -> Result<Space, Failure> {
@@ -323,5 +316,5 @@ impl Reader<'_> {
 }
 
 fn unreadable(path: &Path, kind: FailureKind, why: String) -> ReadError {
-    ReadError::Failed(Failure::new(kind, "read", path.display().to_string()).because(why))
+    ReadError::Failed(Failure::at(kind, "read", path).because(why))
 }

@@ -36,12 +36,7 @@ pub fn channel(root: &Path, timeout: Duration) -> Result<String, Failure> {
             ResponseError::Status(_) => FailureKind::Refused,
             ResponseError::Malformed(_) => FailureKind::Malformed,
         };
-        Failure::new(
-            kind,
-            "ask for the snap microk8s",
-            socket.display().to_string(),
-        )
-        .because(error)
+        Failure::at(kind, "ask for the snap microk8s", &socket).because(error)
     })
 }
 
@@ -50,9 +45,7 @@ fn request(socket: &Path, timeout: Duration) -> Result<Vec<u8>, Failure> {
     let began = Timestamp::now();
     let failed = |error: io::Error| match error.kind() {
         // A socket reports a timeout as `WouldBlock`.
-        io::ErrorKind::WouldBlock => {
-            Failure::new(FailureKind::Timeout, "ask", socket.display().to_string())
-        }
+        io::ErrorKind::WouldBlock => Failure::at(FailureKind::Timeout, "ask", socket),
         _ => Failure::io("ask", socket, error),
     };
     let mut stream = connect(socket).map_err(failed)?;
@@ -73,10 +66,7 @@ fn request(socket: &Path, timeout: Duration) -> Result<Vec<u8>, Failure> {
         response.extend_from_slice(buffer.get(..length).unwrap_or(&buffer));
         if response.len() > LIMIT {
             let why = format!("more than {LIMIT} bytes");
-            return Err(
-                Failure::new(FailureKind::Oversized, "ask", socket.display().to_string())
-                    .because(why),
-            );
+            return Err(Failure::at(FailureKind::Oversized, "ask", socket).because(why));
         }
         if length == 0 {
             return Ok(response);

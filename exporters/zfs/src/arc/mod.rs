@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
-use gjallarhorn_service::{Failure, FailureKind, Timestamp, bounded};
+use gjallarhorn_service::{Failure, Timestamp, bounded};
 use gjallarhorn_zfs::parse::counters::Counters;
 
 use crate::families as f;
@@ -42,11 +42,7 @@ pub(crate) fn round(zfs: &Zfs, now: Timestamp) {
         .map(|(name, observe)| read(&folder.join(name), |counters| observe(counters, &mut out)))
         .collect();
     outcomes.extend(datasets(&folder, &zfs.config.dataset_io, &mut out));
-    outcomes.retain(|outcome| {
-        !outcome
-            .as_ref()
-            .is_err_and(|failure| failure.kind == FailureKind::Absent)
-    });
+    outcomes.retain(|outcome| !outcome.as_ref().is_err_and(Failure::is_absent));
     if outcomes.is_empty() {
         zfs.results.withdraw(COUNTERS, "");
     } else {
@@ -62,10 +58,9 @@ pub(crate) fn round(zfs: &Zfs, now: Timestamp) {
 
 fn read<T>(path: &Path, take: impl FnOnce(&Counters<'_>) -> T) -> Result<T, Failure> {
     let text = bounded::read_text(path, FILE_LIMIT)?;
-    let malformed = |error| {
-        Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error)
-    };
-    Ok(take(&Counters::parse(&text).map_err(malformed)?))
+    let counters =
+        Counters::parse(&text).map_err(|error| Failure::malformed(path).because(error))?;
+    Ok(take(&counters))
 }
 
 fn arc(counters: &Counters<'_>, out: &mut SnapshotBuilder) {

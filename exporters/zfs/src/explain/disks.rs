@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use gjallarhorn_service::text::columns;
 use gjallarhorn_zfs::parse::activity::Latencies;
 use gjallarhorn_zfs::parse::model::{Class, SpareState, Vdev};
 
@@ -167,19 +168,5 @@ fn table(rows: impl Iterator<Item = [String; 8]>, out: &mut String) {
     let rows: Vec<_> = std::iter::once(HEADINGS.map(str::to_owned))
         .chain(rows)
         .collect();
-    let width = |at: usize| {
-        rows.iter()
-            .filter_map(|row| row.get(at))
-            .map(|cell| cell.chars().count())
-            .max()
-    };
-    let widths: [usize; 8] = std::array::from_fn(|at| width(at).unwrap_or(0));
-    for row in &rows {
-        let cells: Vec<_> = row
-            .iter()
-            .zip(widths)
-            .map(|(cell, width)| format!("{cell:<width$}"))
-            .collect();
-        let _ = writeln!(out, "    {}", cells.join("  ").trim_end());
-    }
+    out.push_str(&columns(&rows, "    ", usize::MAX));
 }

@@ -10,6 +10,7 @@ use std::time::Duration;
 use gjallarhorn_client::{Delivery, Error, ErrorKind};
 use gjallarhorn_engine::Outcome;
 use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_text::is_digits;
 use serde::Deserialize;
 
 use crate::text::printable;
@@ -79,9 +80,7 @@ impl Response {
                 .and_then(|code| code.as_u64())
                 .and_then(|code| u32::try_from(code).ok()),
             message: body.message.map(|text| printable(&text, LONGEST_MESSAGE)),
-            message_id: body.id.filter(|id| {
-                !id.is_empty() && id.len() <= 20 && id.bytes().all(|b| b.is_ascii_digit())
-            }),
+            message_id: body.id.filter(|id| id.len() <= 20 && is_digits(id)),
         }
     }
 

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use gjallarhorn_service::secret::Secret;
+use gjallarhorn_text::is_digits;
 use url::form_urlencoded::{self, Serializer};
 
 /// The URL of a webhook: `https://discord.com/api/webhooks/{id}/{token}`.
@@ -46,11 +47,7 @@ impl WebhookUrl {
             .split_once("/webhooks/")
             .ok_or(WebhookUrlError::Shape)?;
         let (id, token) = path.split_once('/').ok_or(WebhookUrlError::Shape)?;
-        if id.is_empty()
-            || !id.bytes().all(|byte| byte.is_ascii_digit())
-            || token.is_empty()
-            || token.contains('/')
-        {
+        if !is_digits(id) || token.is_empty() || token.contains('/') {
             return Err(WebhookUrlError::Shape);
         }
         let in_query =

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use askama::Template;
 use gjallarhorn_engine::Timestamp;
+use gjallarhorn_text::is_digits;
 
 use crate::time::{local, span};
 
@@ -96,7 +97,7 @@ fn tag(rest: &str, now: Timestamp) -> Option<(Piece<'_>, usize)> {
         .strip_prefix("@&")
         .map(|id| ("role", id))
         .or_else(|| Some(("user", inner.strip_prefix('@')?)))?;
-    let is_id = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit());
+    let is_id = is_digits(id);
     is_id.then_some((Piece::Mention(kind, id), end + 1))
 }
 

@@ -192,11 +192,8 @@ impl Bot {
     fn place(&self) -> String {
         let token = self.token().unwrap_or_else(|_| Secret::new(""));
         let bot = token.reveal().split(':').next().unwrap_or_default();
-        Sha256::digest(format!("{bot} {}", self.chat))
-            .iter()
-            .take(4)
-            .map(|byte| format!("{byte:02x}"))
-            .collect()
+        let hash = Sha256::digest(format!("{bot} {}", self.chat));
+        hex::encode(&hash[..4])
     }
 
     /// The number of a stored message, if it is in this chat.

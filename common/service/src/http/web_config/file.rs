@@ -226,8 +226,7 @@ fn parse(path: &Path, text: &str) -> Result<WebConfigFile, Failure> {
 }
 
 fn wrong(path: &Path, message: &str) -> Failure {
-    Failure::new(FailureKind::Malformed, "use", path.display().to_string())
-        .because(message.to_owned())
+    Failure::at(FailureKind::Malformed, "use", path).because(message.to_owned())
 }
 
 fn versions(file: &TlsServer) -> Vec<&'static SupportedProtocolVersion> {

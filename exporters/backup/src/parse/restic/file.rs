@@ -66,25 +66,14 @@ impl Id {
     #[must_use]
     pub fn parse(name: &str) -> Option<Id> {
         let mut id = [0; 32];
-        let (pairs, rest) = name.as_bytes().as_chunks::<2>();
-        if pairs.len() != id.len() || !rest.is_empty() {
-            return None;
-        }
-        for (byte, pair) in id.iter_mut().zip(pairs) {
-            let digit = |digit: u8| {
-                char::from(digit)
-                    .to_digit(16)
-                    .and_then(|digit| u8::try_from(digit).ok())
-            };
-            *byte = digit(pair[0])? << 4 | digit(pair[1])?;
-        }
+        hex::decode_to_slice(name, &mut id).ok()?;
         Some(Id(id))
     }
 }
 
 impl fmt::Display for Id {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|byte| write!(out, "{byte:02x}"))
+        out.write_str(&hex::encode(self.0))
     }
 }
 

@@ -10,6 +10,7 @@ use std::time::Duration;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::text;
+use gjallarhorn_text::is_digits;
 use jiff::Timestamp;
 
 use super::Paths;
@@ -189,7 +190,7 @@ fn whole(mut dumps: Vec<Dump>) -> Vec<Dump> {
 fn is_numbered(name: &str) -> bool {
     name.split('.').skip(1).any(|ending| {
         let number = ending.trim_start_matches("part").trim_start_matches("vol");
-        !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())
+        is_digits(number)
     })
 }
 

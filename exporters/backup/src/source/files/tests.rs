@@ -1,6 +1,7 @@
 use std::os::unix::fs::symlink;
 use std::time::UNIX_EPOCH;
 
+use gjallarhorn_service::FailureKind;
 use gjallarhorn_service::config::parse;
 
 use jiff::tz::TimeZone;

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::sync::Mutex;
 
+use gjallarhorn_host::root::absent_is;
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::{Failure, FailureKind, lock};
 
@@ -129,10 +130,7 @@ impl Keys {
 
 /// A file that is gone is empty.
 fn read(store: &mut dyn Store, name: &str) -> Result<Vec<u8>, Failure> {
-    match store.get(name, FILE_LIMIT) {
-        Err(failure) if failure.kind == FailureKind::Absent => Ok(Vec::new()),
-        stored => stored,
-    }
+    absent_is(Vec::new(), store.get(name, FILE_LIMIT))
 }
 
 fn parse(name: &str, stored: &[u8]) -> Result<KeyFile, String> {

@@ -178,7 +178,7 @@ impl Restic {
     /// empty too.
     fn check_repository(&mut self) -> Result<(), Failure> {
         match self.store.get("config", FILE_LIMIT) {
-            Err(failure) if failure.kind == FailureKind::Absent => Err(failure.because(
+            Err(failure) if failure.is_absent() => Err(failure.because(
                 "there is no restic repository; is the disk mounted, and is it the directory that holds `config`?",
             )),
             _ => Ok(()),

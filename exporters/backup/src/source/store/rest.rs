@@ -104,7 +104,7 @@ impl Rest {
         let response = match self.request("list", &format!("{folder}/"), None) {
             // If `config` is missing too, there is no repository here, perhaps because its disk is
             // not mounted.
-            Err(failure) if failure.kind == FailureKind::Absent => {
+            Err(failure) if failure.is_absent() => {
                 return self.request("find", "config", None).map(drop);
             }
             response => response?,

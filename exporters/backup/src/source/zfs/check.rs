@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
-use gjallarhorn_service::FailureKind;
 use gjallarhorn_zfs::source::datasets::Datasets;
 use gjallarhorn_zfs::source::kernel::Kernel;
 use gjallarhorn_zfs::source::machine::Machine;
@@ -39,8 +38,7 @@ pub(crate) fn missing_originals(targets: &BTreeMap<String, Target>, root: &Path)
             .filter(|(_, original)| match datasets.properties(&original.0) {
                 Ok(properties) => properties.is_none(),
                 Err(failure) => {
-                    failure.kind == FailureKind::Absent
-                        && datasets.machine().state(original.pool()).is_err()
+                    failure.is_absent() && datasets.machine().state(original.pool()).is_err()
                 }
             });
     missing

@@ -61,7 +61,7 @@ impl Known {
             .as_ref()
             .map(|name| read_tree(datasets, config, name))
         {
-            Some(Err(failure)) if failure.kind == FailureKind::Absent => Tree::new(),
+            Some(Err(failure)) if failure.is_absent() => Tree::new(),
             tree => tree.transpose()?.unwrap_or_default(),
         };
         if own.is_empty() && config.replica_of.is_none() {

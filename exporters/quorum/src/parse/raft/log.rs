@@ -1,6 +1,8 @@
 //! The file names in dqlite's data folder, and what they say together: where the log ends, and
 //! which entries are missing.
 
+use gjallarhorn_text::is_digits;
+
 /// The files of the data folder by kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Listing {
@@ -153,10 +155,10 @@ fn snapshot(rest: &str) -> Option<Name> {
 
 /// A number of digits only: `parse` alone would accept a plus sign.
 fn number(digits: &str) -> Option<u64> {
-    digits
-        .bytes()
-        .all(|byte| byte.is_ascii_digit())
-        .then(|| digits.parse().ok())?
+    if !is_digits(digits) {
+        return None;
+    }
+    digits.parse().ok()
 }
 
 #[cfg(test)]

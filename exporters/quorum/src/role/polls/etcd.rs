@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::secret::environment;
-use gjallarhorn_service::{Failure, FailureKind, Timestamp};
+use gjallarhorn_service::{Failure, Timestamp};
 
 use crate::model::NodeKind;
 use crate::readings::{Reading, Readings};
@@ -75,11 +75,9 @@ impl EtcdPoll {
         let settings = Settings::find(shared.config.etcd.as_ref(), &shared.root, &environment);
         let mut readings = lock(&shared.readings);
         if readings.etcd.is_without_microk8s {
-            shared.results.found(
-                !settings
-                    .as_ref()
-                    .is_err_and(|failure| failure.kind == FailureKind::Absent),
-            );
+            shared
+                .results
+                .found(!settings.as_ref().is_err_and(Failure::is_absent));
         }
         let certificates = readings.etcd.certificates.take();
         let settings = settings?;

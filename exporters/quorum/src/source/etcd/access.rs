@@ -165,11 +165,7 @@ impl Settings {
             return Settings::of_microk8s(root).map_err(with_hint);
         }
         let mut found = DISTRIBUTIONS.iter().map(|one| one.read(root, environment));
-        let found = found.find(|read| {
-            !read
-                .as_ref()
-                .is_err_and(|failure| failure.kind == FailureKind::Absent)
-        });
+        let found = found.find(|read| !read.as_ref().is_err_and(Failure::is_absent));
         let found = found.unwrap_or_else(|| Err(Failure::new(FailureKind::Absent, "find", "etcd")));
         found.map_err(|failure| match failure.kind {
             FailureKind::Denied => failure

@@ -1,6 +1,7 @@
 use std::net::Ipv4Addr;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 
+use gjallarhorn_service::FailureKind;
 use gjallarhorn_service::failure::chain;
 use tempfile::TempDir;
 

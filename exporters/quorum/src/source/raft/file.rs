@@ -34,10 +34,8 @@ pub(super) fn list(folder: &Path) -> Result<FileNames, Failure> {
     let mut names = Vec::new();
     for (count, entry) in fs::read_dir(folder).map_err(failed)?.enumerate() {
         if count == MAX_FILES {
-            return Err(
-                Failure::new(FailureKind::Oversized, "list", folder.display().to_string())
-                    .because(format!("more than {MAX_FILES} files")),
-            );
+            return Err(Failure::at(FailureKind::Oversized, "list", folder)
+                .because(format!("more than {MAX_FILES} files")));
         }
         let Ok(text) = entry.map_err(failed)?.file_name().into_string() else {
             continue;

@@ -14,10 +14,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use gjallarhorn_service::bounded;
 use gjallarhorn_service::config::parse;
 use gjallarhorn_service::role::Role;
 use gjallarhorn_service::testing;
+use gjallarhorn_service::{FailureKind, bounded};
 use gjallarhorn_zfs::parse::reply::Reply;
 
 use super::*;

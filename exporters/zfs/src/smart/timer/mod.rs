@@ -108,7 +108,7 @@ pub(super) fn run_with(
 fn earlier(root: &Root, path: &Path) -> Result<Vec<Disk>, Failure> {
     match Readings::load(root) {
         Ok(readings) => Ok([readings.disks, readings.gone].concat()),
-        Err(failure) if failure.kind == FailureKind::Absent => Ok(Vec::new()),
+        Err(failure) if failure.is_absent() => Ok(Vec::new()),
         Err(failure)
             if [FailureKind::Malformed, FailureKind::Oversized].contains(&failure.kind) =>
         {

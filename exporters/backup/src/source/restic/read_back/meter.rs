@@ -136,7 +136,7 @@ impl<'a> Meter<'a> {
             match self.store.get_range(name, at, asked) {
                 Ok(piece) if piece.len() == asked => bytes.extend_from_slice(&piece),
                 Ok(_) => return Ok(None),
-                Err(failure) if failure.kind == FailureKind::Absent => return Ok(None),
+                Err(failure) if failure.is_absent() => return Ok(None),
                 Err(failure) if failure.kind == FailureKind::Refused && !self.is_server => {
                     return Ok(None);
                 }

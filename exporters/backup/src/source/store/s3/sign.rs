@@ -66,13 +66,13 @@ pub(crate) fn sign(
     let scope = format!("{day}/{region}/s3/aws4_request");
     let text = format!(
         "AWS4-HMAC-SHA256\n{time}\n{scope}\n{}",
-        hex(digest(&SHA256, canonical.as_bytes()).as_ref())
+        hex::encode(digest(&SHA256, canonical.as_bytes()))
     );
     let secret = format!("AWS4{}", keys.secret.reveal()).into_bytes();
     let key = [day, region, "s3", "aws4_request"]
         .iter()
         .fold(secret, |key, part| mac(&key, part));
-    let signature = hex(&mac(&key, &text));
+    let signature = hex::encode(mac(&key, &text));
     let id = keys.id.reveal();
     let value = format!(
         "AWS4-HMAC-SHA256 Credential={id}/{scope},SignedHeaders={names},Signature={signature}"
@@ -85,10 +85,6 @@ fn mac(key: &[u8], text: &str) -> Vec<u8> {
     hmac::sign(&Key::new(HMAC_SHA256, key), text.as_bytes())
         .as_ref()
         .to_vec()
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 #[cfg(test)]
