@@ -8,9 +8,10 @@ pub mod refused;
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard};
 
 use gjallarhorn_engine::{Status, Webhook};
+use gjallarhorn_service::lock;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
@@ -117,7 +118,7 @@ impl Arrivals {
     }
 
     fn tables(&self) -> MutexGuard<'_, Tables> {
-        self.tables.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.tables)
     }
 
     /// A webhook with the right token has arrived.

@@ -101,7 +101,13 @@ impl Clock {
     }
 }
 
-fn ms(duration: Duration) -> i64 {
+/// The machine's time, for what runs without a [`Clock`].
+pub(crate) fn machine_time() -> Timestamp {
+    Timestamp(ms(Reading::now().unix))
+}
+
+/// Whole milliseconds, as the engine and the journal count them.
+pub(crate) fn ms(duration: Duration) -> i64 {
     i64::try_from(duration.as_millis()).unwrap_or(i64::MAX)
 }
 

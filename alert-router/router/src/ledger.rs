@@ -11,7 +11,8 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use rusqlite::{Connection, OpenFlags, Row};
+use rusqlite::types::ValueRef;
+use rusqlite::{Connection, OpenFlags, OptionalExtension, Row};
 use serde_json::{Value, json};
 
 use crate::journal::FILE;
@@ -232,8 +233,7 @@ fn delivery_without_alerts(
     query: &str,
 ) -> Result<Option<String>, LedgerError> {
     let sql = "SELECT at_ms, source, readable FROM inbox WHERE delivery = ? LIMIT 1";
-    let mut statement = connection.prepare(sql)?;
-    let found = statement.query_map([query], |row| {
+    let found = connection.query_row(sql, [query], |row| {
         let state = if row.get(2)? {
             "without a new alert"
         } else {
@@ -244,11 +244,8 @@ fn delivery_without_alerts(
             local(row.get(0)?),
             row.get::<_, String>(1)?
         ))
-    })?;
-    Ok(found
-        .collect::<rusqlite::Result<Vec<_>>>()?
-        .into_iter()
-        .next())
+    });
+    Ok(found.optional()?)
 }
 
 /// The latest things that went wrong: attempts that did not deliver, and what was stopped, dropped
@@ -298,31 +295,29 @@ pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
 /// Rows of one answer; ask again with `next`.
 const MOST: i64 = 500;
 
+/// The kinds of rows. The names of the columns are the keys in the JSON, and must not change.
+const KINDS: [&str; 3] = [
+    "SELECT 'webhook' AS kind, seq, at_ms, delivery, source, readable FROM inbox",
+    "SELECT 'decision' AS kind, seq, at_ms, what, grp AS `group`, target, reason FROM decision",
+    "SELECT 'attempt' AS kind, seq, at_ms, target, number, what, ended_ms, outcome, detail,
+     remote AS message FROM attempt",
+];
+
 /// Webhooks, decisions and attempts after event `since`, oldest first, and where to go on.
 ///
 /// # Errors
 /// [`LedgerError`].
 pub fn since(directory: &Path, since: i64) -> Result<String, LedgerError> {
     let connection = open(directory)?;
-    let mut rows = Vec::new();
-    rows.extend(read(
-        &connection,
-        "SELECT seq, at_ms, delivery, source, readable FROM inbox",
-        since,
-        webhook,
-    )?);
-    rows.extend(read(
-        &connection,
-        "SELECT seq, at_ms, what, grp, target, reason FROM decision",
-        since,
-        decision,
-    )?);
-    rows.extend(read(
-        &connection,
-        "SELECT seq, at_ms, target, number, what, ended_ms, outcome, detail, remote FROM attempt",
-        since,
-        attempt_json,
-    )?);
+    let mut rows: Vec<(i64, Value)> = Vec::new();
+    for select in KINDS {
+        let mut statement =
+            connection.prepare(&format!("{select} WHERE seq > ? ORDER BY seq LIMIT ?"))?;
+        let mut found = statement.query([since, MOST + 1])?;
+        while let Some(row) = found.next()? {
+            rows.push((row.get("seq")?, object(row)?));
+        }
+    }
     rows.sort_by_key(|(seq, _)| *seq);
     // Each kind stops at its limit; beyond the lowest of those the picture is not whole.
     let whole = rows
@@ -334,40 +329,18 @@ pub fn since(directory: &Path, since: i64) -> Result<String, LedgerError> {
     Ok(json!({ "next": next, "rows": rows }).to_string())
 }
 
-fn read(
-    connection: &Connection,
-    select: &str,
-    since: i64,
-    row: fn(&Row<'_>) -> rusqlite::Result<Value>,
-) -> rusqlite::Result<Vec<(i64, Value)>> {
-    connection
-        .prepare(&format!("{select} WHERE seq > ? ORDER BY seq LIMIT ?"))?
-        .query_map([since, MOST + 1], |found| Ok((found.get(0)?, row(found)?)))?
-        .collect()
-}
-
-fn webhook(row: &Row<'_>) -> rusqlite::Result<Value> {
-    Ok(json!({
-        "kind": "webhook", "seq": row.get::<_, i64>(0)?, "at_ms": row.get::<_, i64>(1)?,
-        "delivery": row.get::<_, String>(2)?, "source": row.get::<_, String>(3)?, "readable": row.get::<_, bool>(4)?,
-    }))
-}
-
-fn decision(row: &Row<'_>) -> rusqlite::Result<Value> {
-    Ok(json!({
-        "kind": "decision", "seq": row.get::<_, i64>(0)?, "at_ms": row.get::<_, i64>(1)?,
-        "what": row.get::<_, String>(2)?, "group": row.get::<_, String>(3)?, "target": row.get::<_, String>(4)?,
-        "reason": row.get::<_, String>(5)?,
-    }))
-}
-
-fn attempt_json(row: &Row<'_>) -> rusqlite::Result<Value> {
-    Ok(json!({
-        "kind": "attempt", "seq": row.get::<_, i64>(0)?, "at_ms": row.get::<_, i64>(1)?,
-        "target": row.get::<_, String>(2)?, "number": row.get::<_, i64>(3)?, "what": row.get::<_, String>(4)?,
-        "ended_ms": row.get::<_, Option<i64>>(5)?, "outcome": row.get::<_, Option<String>>(6)?,
-        "detail": row.get::<_, Option<String>>(7)?, "message": row.get::<_, Option<String>>(8)?,
-    }))
+/// A row as an object, whose keys are the names of its columns.
+fn object(row: &Row<'_>) -> rusqlite::Result<Value> {
+    let mut object = json!({});
+    for name in row.as_ref().column_names() {
+        object[name] = match row.get_ref(name)? {
+            // SQLite has no type for true and false.
+            ValueRef::Integer(number) if name == "readable" => json!(number != 0),
+            ValueRef::Integer(number) => json!(number),
+            _ => json!(row.get::<_, Option<String>>(name)?),
+        };
+    }
+    Ok(object)
 }
 
 #[cfg(test)]

@@ -1,9 +1,10 @@
 //! The latest messages of the preview page, bounded in number and size.
 
 use std::collections::VecDeque;
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
 
 use gjallarhorn_engine::{DiscordMessage, MailMessage, Timestamp};
+use gjallarhorn_service::lock;
 
 /// Messages that are kept.
 const MOST: usize = 20;
@@ -39,12 +40,7 @@ impl Messages {
     /// All messages, the newest first.
     #[must_use]
     pub fn all(&self) -> Vec<Message> {
-        self.0
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .iter()
-            .cloned()
-            .collect()
+        lock(&self.0).iter().cloned().collect()
     }
 
     /// Edits the message `id`; false if it is no longer kept.
@@ -56,7 +52,7 @@ impl Messages {
         mut mail: MailMessage,
     ) -> bool {
         shorten(&mut discord, &mut mail);
-        let mut messages = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut messages = lock(&self.0);
         let Some(message) = messages.iter_mut().find(|message| message.id == id) else {
             return false;
         };
@@ -74,7 +70,7 @@ impl Messages {
             .mails
             .iter_mut()
             .for_each(|mail| shorten(&mut message.discord, mail));
-        let mut messages = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut messages = lock(&self.0);
         messages.push_front(message);
         messages.truncate(MOST);
     }

@@ -7,11 +7,11 @@
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, Mutex};
 
-use gjallarhorn_service::bounded;
 use gjallarhorn_service::failure::Failure;
 use gjallarhorn_service::secret::{Environment, Secret, SecretFile, environment, scrub};
+use gjallarhorn_service::{bounded, lock};
 
 /// The largest certificate file.
 const PEM_BYTES: usize = 256 * 1024;
@@ -73,7 +73,7 @@ impl From<Arc<Secrets>> for Credentials {
 /// The secrets, by file.
 #[derive(Debug, Default)]
 pub struct Secrets {
-    held: RwLock<HashMap<String, (SecretFile, Secret)>>,
+    held: Mutex<HashMap<String, (SecretFile, Secret)>>,
 }
 
 impl Secrets {
@@ -90,34 +90,26 @@ impl Secrets {
             held.insert(key(place), (place.clone(), place.read(environment)?));
         }
         Ok(Secrets {
-            held: RwLock::new(held),
+            held: Mutex::new(held),
         })
     }
 
     /// The secret of a place; `None` if it was not opened.
     #[must_use]
     pub fn get(&self, place: &SecretFile) -> Option<Secret> {
-        self.held
-            .read()
-            .unwrap_or_else(PoisonError::into_inner)
+        lock(&self.held)
             .get(&key(place))
             .map(|(_, secret)| secret.clone())
     }
 
     /// Holds a secret that is not in its file yet.
     pub fn hold(&self, place: &SecretFile, secret: Secret) {
-        self.held
-            .write()
-            .unwrap_or_else(PoisonError::into_inner)
-            .insert(key(place), (place.clone(), secret));
+        lock(&self.held).insert(key(place), (place.clone(), secret));
     }
 
     /// Reads all files again; how many secrets have changed. Blocks.
     pub fn refresh(&self, environment: Environment<'_>) -> usize {
-        let places: Vec<SecretFile> = self
-            .held
-            .read()
-            .unwrap_or_else(PoisonError::into_inner)
+        let places: Vec<SecretFile> = lock(&self.held)
             .values()
             .map(|(place, _)| place.clone())
             .collect();
@@ -126,7 +118,7 @@ impl Secrets {
             let Ok(secret) = place.read(environment) else {
                 continue;
             };
-            let mut held = self.held.write().unwrap_or_else(PoisonError::into_inner);
+            let mut held = lock(&self.held);
             if let Some((_, old)) = held.get_mut(&key(&place)).filter(|(_, old)| *old != secret) {
                 *old = secret;
                 changed += 1;
@@ -138,7 +130,7 @@ impl Secrets {
     /// `text` with every secret replaced, for ledger, logs and pages.
     #[must_use]
     pub fn scrub(&self, text: &str) -> String {
-        let held = self.held.read().unwrap_or_else(PoisonError::into_inner);
+        let held = lock(&self.held);
         let secrets: Vec<&Secret> = held.values().map(|(_, secret)| secret).collect();
         scrub(text, &secrets)
     }

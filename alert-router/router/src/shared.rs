@@ -1,12 +1,13 @@
 //! What the parts of the running router share.
 
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use gjallarhorn_engine::{
     Draft, Engine, Next, Notification, PartnerView, SenderStatus, TargetName, TargetStatus,
 };
+use gjallarhorn_service::lock;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
@@ -109,12 +110,12 @@ impl Shared {
 
     /// What is seen of the partner.
     pub fn partner(&self) -> MutexGuard<'_, PartnerSight> {
-        self.partner.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.partner)
     }
 
     /// What the pages show of the configuration.
     pub fn site(&self) -> MutexGuard<'_, SiteSettings> {
-        self.site.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.site)
     }
 
     /// The path before those of the pages: `/alerts`, or empty.
@@ -158,7 +159,7 @@ impl Shared {
     /// The engine. It is used even if another thread panicked while holding it, because events are
     /// applied as a whole and the router must go on.
     pub fn engine(&self) -> MutexGuard<'_, Engine> {
-        self.engine.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.engine)
     }
 
     /// What `target` should be sent now; with `combine`, in as few messages as possible.
@@ -194,15 +195,11 @@ impl Shared {
 
     /// The targets of the weekly report.
     pub(crate) fn weekly_report(&self) -> MutexGuard<'_, Vec<TargetName>> {
-        self.weekly_report
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        lock(&self.weekly_report)
     }
 
     pub(crate) fn rate_limits(&self) -> MutexGuard<'_, Vec<StoredRateLimit>> {
-        self.rate_limits
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        lock(&self.rate_limits)
     }
 
     /// What a notification says.
@@ -237,14 +234,11 @@ impl Shared {
     /// Whether the journal can be written.
     #[must_use]
     pub fn journal(&self) -> JournalState {
-        self.journal
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
+        lock(&self.journal).clone()
     }
 
     /// Changes the state of the journal; only the event loop does.
     pub fn set_journal(&self, change: impl FnOnce(&mut JournalState)) {
-        change(&mut self.journal.lock().unwrap_or_else(PoisonError::into_inner));
+        change(&mut lock(&self.journal));
     }
 }

@@ -19,7 +19,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tracing::{info, warn};
 
-use crate::event_loop::EventSender;
+use crate::event_loop::{EventSender, stop_requested};
 use crate::journal::Entry;
 use crate::journal::load::StoredRateLimit;
 use crate::journal::rows::{kind_words, outcome_words};
@@ -341,9 +341,4 @@ impl Pause {
             Pause::Change => drop(changed.changed().await),
         }
     }
-}
-
-/// A function of its own, so that no guard of the watched value lives on in the caller.
-async fn stop_requested(stop: &mut watch::Receiver<bool>) {
-    let _ = stop.wait_for(|stop| *stop).await;
 }

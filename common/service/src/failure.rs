@@ -143,7 +143,7 @@ impl Error for Failure {
 
 /// An error and all its causes on one line, for logs and pages.
 #[must_use]
-pub fn chain(error: &(dyn Error + 'static)) -> String {
+pub fn chain(error: &dyn Error) -> String {
     let mut line = error.to_string();
     let mut cause = error.source();
     while let Some(error) = cause {

@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
-use std::marker::PhantomData;
 
 use serde::Deserialize;
 use serde::de::{Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
@@ -69,7 +68,7 @@ pub(super) struct Pairs(pub(super) BTreeMap<String, String>);
 
 impl<'de> Deserialize<'de> for Text {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(AnyText(PhantomData)).map(Self)
+        deserializer.deserialize_any(AnyValue(None)).map(Self)
     }
 }
 
@@ -81,84 +80,60 @@ impl<'de> Deserialize<'de> for Count {
 
 impl<'de> Deserialize<'de> for Pairs {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer
-            .deserialize_any(AnyPairs(PhantomData))
-            .map(Self)
+        let mut pairs = BTreeMap::new();
+        deserializer.deserialize_any(AnyValue(Some(&mut pairs)))?;
+        Ok(Self(pairs))
     }
 }
 
-/// What a visitor of any JSON value needs in order to take the unexpected as empty.
-macro_rules! empty_for_the_rest {
-    ($value:ty) => {
-        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-            f.write_str("any JSON value")
-        }
-        fn visit_unit<E>(self) -> Result<$value, E> {
-            Ok(<$value>::default())
-        }
-        fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<$value, A::Error> {
-            while items.next_element::<IgnoredAny>()?.is_some() {}
-            Ok(<$value>::default())
-        }
-    };
-}
+/// Reads any JSON value as text. An object has none, and its entries go into the map if there is
+/// one. All that is nested deeper is skipped, and takes no memory.
+struct AnyValue<'a>(Option<&'a mut BTreeMap<String, String>>);
 
-struct AnyText<'de>(PhantomData<&'de ()>);
-
-impl<'de> Visitor<'de> for AnyText<'de> {
+impl<'de> Visitor<'de> for AnyValue<'_> {
     type Value = String;
-    empty_for_the_rest!(String);
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("any JSON value")
+    }
+
+    fn visit_unit<E>(self) -> Result<String, E> {
+        Ok(String::new())
+    }
 
     fn visit_str<E>(self, text: &str) -> Result<String, E> {
         Ok(text.to_owned())
     }
-    fn visit_string<E>(self, text: String) -> Result<String, E> {
-        Ok(text)
-    }
+
     fn visit_bool<E>(self, value: bool) -> Result<String, E> {
         Ok(value.to_string())
     }
+
     fn visit_i64<E>(self, value: i64) -> Result<String, E> {
         Ok(value.to_string())
     }
+
     fn visit_u64<E>(self, value: u64) -> Result<String, E> {
         Ok(value.to_string())
     }
+
     fn visit_f64<E>(self, value: f64) -> Result<String, E> {
         Ok(value.to_string())
     }
-    fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<String, A::Error> {
-        while entries.next_entry::<IgnoredAny, IgnoredAny>()?.is_some() {}
+
+    fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<String, A::Error> {
+        IgnoredAny.visit_seq(items)?;
         Ok(String::new())
     }
-}
 
-struct AnyPairs<'de>(PhantomData<&'de ()>);
-
-impl<'de> Visitor<'de> for AnyPairs<'de> {
-    type Value = BTreeMap<String, String>;
-    empty_for_the_rest!(BTreeMap<String, String>);
-
-    fn visit_str<E>(self, _: &str) -> Result<Self::Value, E> {
-        Ok(BTreeMap::new())
-    }
-    fn visit_bool<E>(self, _: bool) -> Result<Self::Value, E> {
-        Ok(BTreeMap::new())
-    }
-    fn visit_i64<E>(self, _: i64) -> Result<Self::Value, E> {
-        Ok(BTreeMap::new())
-    }
-    fn visit_u64<E>(self, _: u64) -> Result<Self::Value, E> {
-        Ok(BTreeMap::new())
-    }
-    fn visit_f64<E>(self, _: f64) -> Result<Self::Value, E> {
-        Ok(BTreeMap::new())
-    }
-    fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<Self::Value, A::Error> {
-        let mut pairs = BTreeMap::new();
-        while let Some((name, value)) = entries.next_entry::<String, Text>()? {
-            pairs.insert(name, value.0);
+    fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<String, A::Error> {
+        if let Some(pairs) = self.0 {
+            while let Some((name, Text(value))) = entries.next_entry()? {
+                pairs.insert(name, value);
+            }
+        } else {
+            IgnoredAny.visit_map(entries)?;
         }
-        Ok(pairs)
+        Ok(String::new())
     }
 }

@@ -13,7 +13,7 @@ use gjallarhorn_rules::settings::names_host;
 use super::names::{listed, shown, suggestion};
 use super::source::RuleFile;
 use crate::api::prometheus::query;
-use crate::api::prometheus_pages::{Answer, Group, Rules};
+use crate::api::prometheus_pages::{Answer, Group, Page, Rules};
 use crate::api::{Api, command_limits};
 use crate::config::file::Config;
 
@@ -55,7 +55,7 @@ fn settings_of(group: &Group) -> impl Iterator<Item = &Labels> {
 
 impl Loaded {
     pub(super) async fn ask(api: &Api) -> Result<Loaded> {
-        let response = api.get("/api/v1/rules?exclude_alerts=true").await?;
+        let response = api.get(Rules::PATH).await?;
         ensure!(
             response.status == 200,
             "{} answers with status {}",

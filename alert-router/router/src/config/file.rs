@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use gjallarhorn_service::Failure;
 use gjallarhorn_service::config::BaseUrl;
 use gjallarhorn_service::secret::SecretFile;
 use schemars::JsonSchema;
@@ -13,6 +14,7 @@ use super::{
     Access, Endpoint, Heartbeat, InhibitRule, Partner, Retention, RouteNode, Sender, Timing,
 };
 use crate::names::{is_this_machine, local_address};
+use crate::secrets::Credentials;
 use crate::targets::discord::Discord;
 use crate::targets::mail::Mail;
 use crate::targets::ntfy::Ntfy;
@@ -177,6 +179,11 @@ impl Config {
             .into_iter()
             .flat_map(Section::certificate_files);
         targets.chain(others.filter_map(Option::as_deref)).collect()
+    }
+
+    /// Reads all those secrets and certificates. Blocks.
+    pub(crate) fn credentials(&self) -> Result<Credentials, Failure> {
+        Credentials::read(&self.secret_files(), &self.certificate_files())
     }
 
     /// The files with the secrets of one target.

@@ -24,7 +24,8 @@ impl Patterns {
     }
 }
 
-fn matcher(name: &str, operator: &str, value: &str) -> String {
+/// The text of a matcher, with its value in quotes.
+pub(crate) fn matcher(name: &str, operator: &str, value: &str) -> String {
     format!(
         "{name}{operator}\"{}\"",
         value.replace('\\', "\\\\").replace('"', "\\\"")

@@ -12,7 +12,7 @@ mod for_engine;
 mod heartbeat;
 mod hours;
 mod inhibit_rules;
-mod matchers;
+pub(crate) mod matchers;
 mod partner;
 mod routes;
 mod sections;

@@ -449,7 +449,7 @@ impl EventLoop {
 }
 
 /// A function of its own, so that no guard of the watched value lives on in the caller.
-async fn stop_requested(stop: &mut watch::Receiver<bool>) {
+pub(crate) async fn stop_requested(stop: &mut watch::Receiver<bool>) {
     let _ = stop.wait_for(|stop| *stop).await;
 }
 

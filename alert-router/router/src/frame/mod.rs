@@ -3,6 +3,8 @@
 use askama::Template;
 use gjallarhorn_engine::{Action, ActionLinks};
 
+use crate::clock::ms;
+
 /// The style of all pages; a test keeps it free of anything that would load.
 const STYLE: &str = include_str!("style.css");
 
@@ -70,7 +72,7 @@ pub(crate) fn without_signatures(html: &str) -> String {
 /// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.
 #[must_use]
 pub fn ago(duration: std::time::Duration) -> String {
-    crate::time::span(i64::try_from(duration.as_millis()).unwrap_or(i64::MAX))
+    crate::time::span(ms(duration))
 }
 
 #[cfg(test)]

@@ -7,12 +7,13 @@ mod axes;
 pub mod charts;
 mod draw;
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use bytes::Bytes;
 use gjallarhorn_client::{Error, Settings};
 use gjallarhorn_engine::{GraphSubject, Timestamp};
+use gjallarhorn_service::lock;
 use jiff::tz::TimeZone;
 use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, timeout};
@@ -102,7 +103,7 @@ impl Graphs {
     ) -> Option<Graph> {
         let (chart, queries) = charts::find(subject)?;
         let key = (queries, ended_at);
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kept = lock(&self.kept);
         kept.retain(|(_, since, _)| since.elapsed() < FRESH);
         if let Some((.., graph)) = kept.iter().find(|(known, ..)| *known == key) {
             return Some(graph.clone());

@@ -176,6 +176,25 @@ fn json_goes_on_where_it_ended() {
 }
 
 #[test]
+fn json_has_the_released_keys_and_types() {
+    let directory = ledger(&story());
+    let answer = since(directory.path(), 0).expect("reads");
+    let answer: Value = serde_json::from_str(&answer).expect("is JSON");
+    let expected = json!([
+        {"kind": "webhook", "seq": 1, "at_ms": 1000, "delivery": "d1", "source": "am",
+         "readable": true},
+        {"kind": "decision", "seq": 1, "at_ms": 1000, "what": "Opened", "group": "g1",
+         "target": "", "reason": "an alert fires"},
+        {"kind": "decision", "seq": 2, "at_ms": 1100, "what": "Started", "group": "g1",
+         "target": "phone", "reason": "attempt phone/1: new message"},
+        {"kind": "attempt", "seq": 2, "at_ms": 1100, "target": "phone", "number": 1,
+         "what": "new message", "ended_ms": 3200, "outcome": "retry", "detail": "Discord 503",
+         "message": null},
+    ]);
+    assert_eq!(answer["rows"], expected);
+}
+
+#[test]
 fn without_a_journal_it_says_so() {
     let directory = TempDir::new().expect("a directory");
     assert!(

@@ -4,11 +4,12 @@
 //! the digits. A code is used once, and ends after a few minutes or wrong tries. While there is
 //! none, there is nothing to guess.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use askama::Template;
 use gjallarhorn_service::http::{Answer, Head, Request, Route, header};
+use gjallarhorn_service::lock;
 use ring::rand::{SecureRandom as _, SystemRandom};
 use subtle::ConstantTimeEq as _;
 use tokio::time::Instant;
@@ -93,7 +94,7 @@ impl Login {
     }
 
     fn code(&self) -> MutexGuard<'_, Option<Code>> {
-        self.code.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.code)
     }
 
     fn new_code(&self) -> Answer {

@@ -5,11 +5,10 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{ActionLinks, Policy, Timestamp};
-use gjallarhorn_service::clock::Timestamp as Reading;
+use gjallarhorn_engine::{ActionLinks, Policy};
 use tracing::{info, warn};
 
-use crate::clock::Clock;
+use crate::clock::{Clock, machine_time, ms};
 use crate::config;
 use crate::config::file::Config;
 use crate::journal::load::StoredRateLimit;
@@ -113,7 +112,7 @@ fn log_time_zone() {
 /// # Errors
 /// A condition that cannot be read; [`config::complaints`] has found it before.
 pub(crate) fn current_policy(config: &Config) -> Result<Policy> {
-    let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
+    let now = machine_time();
     Ok(Policy {
         action_links: action_links(config),
         ..config::for_engine(config, time::zone(now))?
@@ -138,7 +137,6 @@ fn action_links(config: &Config) -> Option<ActionLinks> {
 
 /// The retention of the journal.
 pub(crate) fn retention(config: &Config) -> Keep {
-    let ms = |span: Duration| i64::try_from(span.as_millis()).unwrap_or(i64::MAX);
     Keep {
         raw_ms: ms(config.retention.webhooks.get()),
         ledger_ms: ms(config.retention.ledger.get()),

@@ -21,13 +21,14 @@ pub(crate) mod sockets;
 mod weekly;
 
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
 use gjallarhorn_engine::Part;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::Listeners;
+use gjallarhorn_service::lock;
 use gjallarhorn_service::program::Program;
 use gjallarhorn_service::signal::Signals;
 use tokio::sync::{mpsc, watch};
@@ -98,7 +99,7 @@ impl Reload {
     /// Blocks.
     fn run(&self) -> Result<()> {
         let settings = self.loader.reload(|addresses| {
-            let sockets = self.sockets.lock().unwrap_or_else(PoisonError::into_inner);
+            let sockets = lock(&self.sockets);
             sockets.may_change_to(addresses)
         })?;
         self.next
@@ -120,7 +121,7 @@ impl Reload {
 
     /// The sockets for these settings.
     fn listeners(&self, settings: &Settings) -> Result<Listeners> {
-        let mut sockets = self.sockets.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut sockets = lock(&self.sockets);
         if settings.is_closed {
             // Alertmanager and Prometheus should be refused at once, and not wait.
             sockets.change_to(&[])?;

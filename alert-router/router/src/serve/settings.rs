@@ -106,7 +106,7 @@ impl Loader {
     fn whole(&self, content: Content) -> Result<Settings> {
         let config = &content.config;
         let web_config = WebConfig::find(self.web_file.as_deref())?;
-        let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
+        let credentials = config.credentials()?;
         for path in config.certificate_files() {
             try_certificate(credentials.certificate(Some(path)))
                 .with_context(|| path.display().to_string())?;

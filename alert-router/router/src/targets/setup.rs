@@ -81,6 +81,16 @@ pub struct Setup {
 }
 
 impl Setup {
+    /// A run that stores new secrets beside `config_file`.
+    pub(crate) fn new(config_file: &Path, asks: bool) -> Setup {
+        Setup {
+            asks,
+            secrets: Vec::new(),
+            folder: config_file.parent().unwrap_or(Path::new("/")).to_owned(),
+            typed: None,
+        }
+    }
+
     /// Gives `take` the secret in the file of a flag, or asks for one until `take` accepts it.
     /// `is_set`: there is one already.
     pub(crate) fn secret(

@@ -3,18 +3,14 @@
 use std::process::ExitCode;
 
 use super::cli::Options;
-use super::{FAILED, WRONG, complain, print, serve};
+use super::{FAILED, WRONG, complain, print, read_config, serve};
 use crate::ledger;
 
 /// Explains an alert, or what went wrong lately.
 #[must_use]
 pub fn run(options: &Options, what: Option<&str>) -> ExitCode {
-    let config = match serve::source(options).config() {
-        Ok(config) => config,
-        Err(error) => {
-            complain(error.as_ref());
-            return WRONG.into();
-        }
+    let Some(config) = read_config(&serve::source(options)) else {
+        return WRONG.into();
     };
     let told = match what {
         Some(what) => ledger::explain(&config.state_dir, what),

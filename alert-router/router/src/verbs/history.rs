@@ -2,10 +2,9 @@
 
 use std::process::ExitCode;
 
-use gjallarhorn_service::clock::Timestamp as Reading;
-
 use super::cli::Options;
 use super::{FAILED, WRONG, complain, print, read_config, serve};
+use crate::clock::machine_time;
 use crate::ledger::history::{episodes, frequent, text};
 
 const DAY_MS: i64 = 24 * 3_600_000;
@@ -18,7 +17,7 @@ pub fn run(options: &Options, days: u16) -> ExitCode {
     let Some(config) = read_config(&serve::source(options)) else {
         return WRONG.into();
     };
-    let now = i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX);
+    let now = machine_time().0;
     let since = now - i64::from(days) * DAY_MS;
     let found = episodes(&config.state_dir, i64::MAX, MOST)
         .and_then(|episodes| Ok((episodes, frequent(&config.state_dir, since)?)));

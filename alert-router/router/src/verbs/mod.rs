@@ -24,6 +24,7 @@ use std::process::ExitCode;
 
 use clap::FromArgMatches as _;
 use clap_complete::Shell;
+use gjallarhorn_service::failure::chain;
 
 use crate::config::file::Config;
 use crate::serve::reload::Source;
@@ -85,14 +86,17 @@ pub(crate) fn run_command(verb: Option<Command>, mut options: Options) -> ExitCo
 }
 
 fn report(outcome: anyhow::Result<String>) -> ExitCode {
-    match &outcome {
-        Ok(text) => print(text),
-        Err(error) => complain(error.as_ref()),
-    }
-    if outcome.is_ok() {
-        ExitCode::SUCCESS
-    } else {
-        FAILED.into()
+    exit_code(outcome.map(|text| print(&text)))
+}
+
+/// Prints the error, if there is one.
+fn exit_code(outcome: anyhow::Result<()>) -> ExitCode {
+    match outcome {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            complain(error.as_ref());
+            FAILED.into()
+        }
     }
 }
 
@@ -107,12 +111,7 @@ pub(crate) fn read_config(source: &Source) -> Option<Config> {
 /// Prints an error and everything behind it on one line.
 pub fn complain(error: &dyn std::error::Error) {
     use std::io::Write as _;
-    let mut words = error.to_string();
-    let mut cause = error.source();
-    while let Some(source) = cause {
-        words = format!("{words}: {source}");
-        cause = source.source();
-    }
+    let words = chain(error);
     let _ = writeln!(std::io::stderr(), "gjallarhorn-router: {words}");
 }
 

@@ -5,27 +5,18 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_engine::{Limits, Preview, Timestamp, parse, preview};
+use gjallarhorn_engine::{Limits, Preview, parse, preview};
 use gjallarhorn_service::bounded;
-use gjallarhorn_service::clock::Timestamp as Reading;
 
 use super::cli::Medium;
-use super::{FAILED, complain, print};
+use super::report;
+use crate::clock::machine_time;
 use crate::targets::discord::request;
 
 /// Renders the webhook in `fixture`.
 #[must_use]
 pub fn run(fixture: &Path, target: Medium, source: &str) -> ExitCode {
-    match read(fixture).and_then(|body| shown(&body, target, source)) {
-        Ok(text) => {
-            print(&text);
-            ExitCode::SUCCESS
-        }
-        Err(error) => {
-            complain(error.as_ref());
-            FAILED.into()
-        }
-    }
+    report(read(fixture).and_then(|body| shown(&body, target, source)))
 }
 
 fn read(fixture: &Path) -> Result<Vec<u8>> {
@@ -43,7 +34,7 @@ fn read(fixture: &Path) -> Result<Vec<u8>> {
 
 fn shown(body: &[u8], target: Medium, source: &str) -> Result<String> {
     let webhook = parse(body, &Limits::default()).context("read the webhook")?;
-    let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
+    let now = machine_time();
     let Some(Preview {
         line,
         discord,

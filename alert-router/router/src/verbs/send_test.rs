@@ -6,16 +6,15 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_engine::{Labels, Limits, Severity, Timestamp, parse, preview};
-use gjallarhorn_service::clock::Timestamp as Reading;
+use gjallarhorn_engine::{Labels, Limits, Severity, parse, preview};
 use gjallarhorn_service::runtime;
 use serde_json::json;
 
 use super::cli::Options;
 use super::running::Verdict;
 use super::{FAILED, WRONG, complain, print, read_config, running, serve};
+use crate::clock::machine_time;
 use crate::config::file::Config;
-use crate::secrets::Credentials;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::targets::TestMessage;
 
@@ -76,7 +75,7 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
 /// Lets a person react to a message in each of the `wanted` Discord targets, or in all, and says
 /// whether that was seen.
 async fn try_reactions(config: &Config, wanted: &[String]) -> Result<()> {
-    let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
+    let credentials = config.credentials()?;
     for (name, discord) in config
         .discord
         .iter()
@@ -119,7 +118,7 @@ fn no_target(file: Option<&Path>) -> String {
 /// # Errors
 /// A secret cannot be read, or there is no such target.
 pub(crate) async fn send_tests(config: &Config, wanted: &[String]) -> Result<usize> {
-    let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
+    let credentials = config.credentials()?;
     let known: Vec<_> = config.remote_targets().collect();
     if let Some(unknown) = wanted
         .iter()
@@ -182,7 +181,7 @@ fn test(severity: Severity) -> Result<TestMessage> {
         }],
     });
     let webhook = parse(body.to_string().as_bytes(), &Limits::default())?;
-    let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
+    let now = machine_time();
     let mut message = preview(&webhook, "send-test", now).context("the test does not render")?;
     message.discord.content = format!("🧪 {}", message.discord.content);
     message.mail.subject = format!("🧪 {}", message.mail.subject);

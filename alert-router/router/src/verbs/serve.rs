@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use gjallarhorn_service::{log, runtime};
 
 use super::cli::Options;
-use super::{FAILED, WRONG, complain};
+use super::{FAILED, WRONG, complain, exit_code};
 use crate::serve::reload::{Overrides, Source};
 use crate::serve::serve;
 use crate::serve::settings::Loader;
@@ -29,13 +29,7 @@ pub fn run(options: &Options) -> ExitCode {
             return if refusal.is_in_file { WRONG } else { FAILED }.into();
         }
     };
-    match runtime::block_on(serve(loader, settings, sockets)) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            complain(error.as_ref());
-            FAILED.into()
-        }
-    }
+    exit_code(runtime::block_on(serve(loader, settings, sockets)))
 }
 
 /// Where the configuration stands, with the flags above it.

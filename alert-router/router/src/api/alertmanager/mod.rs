@@ -19,9 +19,9 @@ use super::{Api, Asked};
 use crate::config::file::Config;
 use crate::config::{Access, PartnerRole};
 use crate::secrets::Credentials;
-pub(crate) use answer::Alert;
+pub(crate) use answer::{Alert, Receiver, Status};
 pub use answer::{Answer, Group, Silence};
-pub(crate) use silences::Standing;
+pub(crate) use silences::{Listed, Standing};
 
 /// A part of the name that `setup` and the chart give the receiver.
 pub(crate) const USUAL_RECEIVER: &str = "gjallarhorn";
@@ -32,7 +32,7 @@ const WAIT_FOR_COPY: Duration = Duration::from_millis(500);
 /// The same for an Alertmanager that may have other alerts.
 const WAIT_FOR_OTHER: Duration = Duration::from_secs(5);
 /// The path of the Watchdog alerts.
-const WATCHDOGS: &str = "/api/v2/alerts?filter=alertname%3D%22Watchdog%22";
+pub(crate) const WATCHDOGS: &str = "/api/v2/alerts?filter=alertname%3D%22Watchdog%22";
 
 /// The Alertmanagers of the configuration.
 #[derive(Clone, Debug)]
@@ -159,8 +159,8 @@ impl Alertmanagers {
         // Each Alertmanager of a cluster has all of them.
         all.sort_by(|one, other| one.id.cmp(&other.id));
         all.dedup_by(|one, other| one.id == other.id);
-        answer.silences = all.iter().map(silences::Listed::silence).collect();
-        let standing = all.iter().filter_map(silences::Listed::standing).collect();
+        answer.silences = all.iter().map(Listed::silence).collect();
+        let standing = all.iter().filter_map(Listed::standing).collect();
         Ok((answer, standing))
     }
 
@@ -271,7 +271,7 @@ impl Alertmanagers {
     }
 
     /// The silences of those Alertmanagers that answer.
-    async fn silences(&self) -> Result<Vec<silences::Listed>> {
+    async fn silences(&self) -> Result<Vec<Listed>> {
         Ok(self.list("/api/v2/silences").await?.1)
     }
 

@@ -5,6 +5,7 @@ use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
 
 use super::Silence;
+use super::answer::Status;
 use crate::text::printable;
 
 /// The author of our silences.
@@ -18,9 +19,9 @@ pub(super) const LASTING: &str =
 /// A silence in `/api/v2/silences`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Listed {
-    pub(super) id: String,
-    ends_at: jiff::Timestamp,
+pub(crate) struct Listed {
+    pub(crate) id: String,
+    pub(crate) ends_at: jiff::Timestamp,
     #[serde(default)]
     created_by: String,
     #[serde(default)]
@@ -39,9 +40,15 @@ struct Matcher {
     is_equal: Option<bool>,
 }
 
-#[derive(Clone, Debug, Deserialize)]
-struct Status {
-    state: String,
+impl Matcher {
+    fn operator(&self) -> &'static str {
+        match (self.is_equal.unwrap_or(true), self.is_regex) {
+            (true, false) => "=",
+            (true, true) => "=~",
+            (false, false) => "!=",
+            (false, true) => "!~",
+        }
+    }
 }
 
 /// One of our silences that holds.
@@ -78,6 +85,18 @@ impl Standing {
 }
 
 impl Listed {
+    /// The label, the operator and the value of each matcher; `None` unless it is active.
+    pub(crate) fn active_matchers(&self) -> Option<impl Iterator<Item = (&str, &str, &str)>> {
+        if self.status.state != "active" || self.matchers.is_empty() {
+            return None;
+        }
+        Some(
+            self.matchers
+                .iter()
+                .map(|one| (&*one.name, one.operator(), &*one.value)),
+        )
+    }
+
     pub(super) fn silence(&self) -> Silence {
         Silence {
             id: self.id.clone(),
@@ -129,11 +148,8 @@ impl Listed {
 
     /// `None` if it leaves labels out, or a person has given it another kind of matcher.
     fn exact_labels(&self) -> Option<Labels> {
-        let is_exact = self.comment != LASTING
-            && self
-                .matchers
-                .iter()
-                .all(|one| !one.is_regex && one.is_equal != Some(false));
+        let is_exact =
+            self.comment != LASTING && self.matchers.iter().all(|one| one.operator() == "=");
         is_exact.then(|| {
             self.matchers
                 .iter()

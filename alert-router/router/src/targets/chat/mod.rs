@@ -20,6 +20,7 @@ use tracing::warn;
 
 use super::form::File;
 use super::section::Named;
+use crate::clock::ms;
 use crate::journal::Entry;
 use crate::journal::rows::outcome_words;
 use crate::secrets::Credentials;
@@ -135,7 +136,7 @@ impl<S: Service> Transport for Chat<S> {
             };
             outcome = self.send_list(&message, list).await.unwrap_or(outcome);
         }
-        let wait_ms = i64::try_from(self.pace.used(Instant::now()).as_millis()).unwrap_or(i64::MAX);
+        let wait_ms = ms(self.pace.used(Instant::now()));
         let until_ms = self.shared.clock.now().0.saturating_add(wait_ms);
         let pace = Entry::Bucket {
             webhook: self.name.clone(),

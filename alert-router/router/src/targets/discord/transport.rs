@@ -1,17 +1,18 @@
 //! Sends notifications to one Discord webhook, within its rate limits.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use gjallarhorn_client::{Client, Method};
 use gjallarhorn_engine::{DiscordMessage, Draft, Notification, Outcome, Severity};
+use gjallarhorn_service::lock;
 use gjallarhorn_service::secret::SecretFile;
 
 use super::rate_limiter::{RateLimit, RateLimiter, Route};
 use super::request::{self, Body, send};
 use super::response::{self, Response};
 use super::webhook_url::WebhookUrl;
-use crate::clock::Clock;
+use crate::clock::{Clock, ms};
 use crate::journal::Entry;
 use crate::journal::load::StoredRateLimit;
 use crate::secrets::Secrets;
@@ -163,7 +164,7 @@ impl Webhook {
                 webhook: known.webhook,
                 route: known.route.word(),
                 remaining: known.remaining,
-                wait_ms: i64::try_from(known.wait.as_millis()).unwrap_or(i64::MAX),
+                wait_ms: ms(known.wait),
                 until_ms: until(known.wait),
             })
             .into_iter()
@@ -215,7 +216,7 @@ impl Webhook {
     }
 
     pub(super) fn limiter(&self) -> std::sync::MutexGuard<'_, RateLimiter> {
-        self.limiter.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.limiter)
     }
 }
 

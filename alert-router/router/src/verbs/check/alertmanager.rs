@@ -8,9 +8,10 @@ use jiff::Timestamp;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use super::routes::{Condition, Route, Written};
+use super::routes::{Route, Written};
 use super::server::{Server, configuration, date};
 use super::shipped::{WATCHDOG, is_ours};
+use crate::api::alertmanager as api;
 
 /// Its configuration and state.
 #[derive(Clone, Debug, Default)]
@@ -22,7 +23,7 @@ pub(super) struct Alertmanager {
     /// `None` if its page `/metrics` cannot be read.
     pub(super) figures: Option<Figures>,
     /// `None` if they cannot be read.
-    pub(super) silences: Option<Vec<Silence>>,
+    pub(super) silences: Option<Vec<api::Listed>>,
     /// It has a cluster, and is its only member.
     pub(super) is_alone: bool,
 }
@@ -102,20 +103,8 @@ pub(super) struct Alert {
     pub(super) labels: Labels,
     annotations: Labels,
     pub(super) starts_at: Timestamp,
-    receivers: Vec<Name>,
-    status: Status,
-}
-
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-struct Name {
-    name: String,
-}
-
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-struct Status {
-    state: String,
+    receivers: Vec<api::Receiver>,
+    status: api::Status,
 }
 
 impl Alert {
@@ -128,41 +117,6 @@ impl Alert {
 
     pub(super) fn is_suppressed(&self) -> bool {
         self.status.state == "suppressed"
-    }
-}
-
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub(super) struct Silence {
-    pub(super) id: String,
-    pub(super) ends_at: String,
-    matchers: Vec<SilenceMatcher>,
-    status: Status,
-}
-
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-struct SilenceMatcher {
-    name: String,
-    value: String,
-    is_regex: bool,
-    is_equal: Option<bool>,
-}
-
-impl Silence {
-    /// Its matchers; `None` unless it is active.
-    pub(super) fn conditions(&self) -> Option<Vec<Condition>> {
-        let condition = |matcher: &SilenceMatcher| {
-            let operator = match (matcher.is_equal.unwrap_or(true), matcher.is_regex) {
-                (true, false) => "=",
-                (true, true) => "=~",
-                (false, false) => "!=",
-                (false, true) => "!~",
-            };
-            Condition::new(&matcher.name, operator, &matcher.value)
-        };
-        (self.status.state == "active" && !self.matchers.is_empty())
-            .then(|| self.matchers.iter().map(condition).collect())
     }
 }
 
@@ -218,9 +172,7 @@ pub(super) async fn ask(server: &Server) -> Result<Alertmanager> {
     Ok(Alertmanager {
         route: Route::new(&route, &Route::default()),
         receivers,
-        watchdogs: server
-            .get("/api/v2/alerts?filter=alertname%3D%22Watchdog%22")
-            .await?,
+        watchdogs: server.get(api::WATCHDOGS).await?,
         figures: figures(server).await.ok(),
         silences: server.get("/api/v2/silences").await.ok(),
         is_alone: about.cluster.peers.is_some_and(|peers| peers.len() == 1),

@@ -7,12 +7,11 @@ use super::chain::Chain;
 use super::finding::{Kind, Tally};
 use super::services;
 use crate::config::file::Config;
-use crate::secrets::Credentials;
 use crate::verbs::cli::{CheckOptions, Options};
 
 /// Prints the mistakes in the Prometheus of a configuration, and returns how many there are.
 pub(crate) fn mistakes_of_prometheus(config: &Config) -> Result<usize> {
-    let credentials = &Credentials::read(&config.secret_files(), &config.certificate_files())?;
+    let credentials = &config.credentials()?;
     let chain = Chain {
         config,
         credentials,

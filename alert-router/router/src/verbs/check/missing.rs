@@ -11,7 +11,7 @@ use super::routing::is_endpoint;
 use super::server::address;
 use crate::arrivals::{Refused, Report};
 use crate::config::file::Config;
-use crate::names::{is_this_machine, without_port};
+use crate::names::{is_this_machine, port_of, without_port};
 use crate::text::shown;
 use crate::verbs::receiver::route_and_receiver;
 
@@ -121,8 +121,10 @@ pub(super) fn no_receiver(config: &Config, what: &str) -> Finding {
 
 /// Whether `HOST:PORT` has a port on which the router listens.
 pub(super) fn has_own_port(config: &Config, address: &str) -> bool {
-    let port = |address: &str| address.rsplit_once(':').map(|(_, port)| port.to_owned());
-    config.listen.iter().any(|own| port(own) == port(address))
+    config
+        .listen
+        .iter()
+        .any(|own| port_of(own) == port_of(address))
 }
 
 fn is_loopback_only(config: &Config) -> bool {

@@ -115,7 +115,7 @@ fn look(
     flags: &CheckOptions,
     tally: &mut Tally,
 ) -> Result<()> {
-    let credentials = &Credentials::read(&config.secret_files(), &config.certificate_files())?;
+    let credentials = &config.credentials()?;
     files::look(config, file, options.web_config.as_deref(), tally);
     if config.remote_targets().next().is_none() {
         tally.say(

@@ -10,6 +10,7 @@ use gjallarhorn_engine::{Labels, Matcher};
 use serde::Deserialize;
 
 use super::server::seconds;
+use crate::config::matchers::matcher;
 
 /// A route as Alertmanager shows it.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -108,10 +109,7 @@ impl Condition {
 
     /// The matcher with these parts.
     pub(super) fn new(label: &str, operator: &str, value: &str) -> Condition {
-        Condition::read(format!(
-            "{label}{operator}\"{}\"",
-            value.replace('\\', "\\\\").replace('"', "\\\"")
-        ))
+        Condition::read(matcher(label, operator, value))
     }
 
     /// `None` if it is not known.

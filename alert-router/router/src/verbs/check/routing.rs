@@ -294,10 +294,13 @@ fn silenced(alertmanager: &Alertmanager, alerts: &Alerts) -> Vec<Finding> {
         return vec![Finding::not_checked("its silences cannot be read")];
     };
     let mut findings = Vec::new();
-    for (silence, conditions) in silences
-        .iter()
-        .filter_map(|silence| Some((silence, silence.conditions()?)))
-    {
+    for silence in silences {
+        let Some(matchers) = silence.active_matchers() else {
+            continue;
+        };
+        let conditions: Vec<_> = matchers
+            .map(|(label, operator, value)| Condition::new(label, operator, value))
+            .collect();
         let is_covered = |alert| {
             conditions
                 .iter()
@@ -309,9 +312,11 @@ fn silenced(alertmanager: &Alertmanager, alerts: &Alerts) -> Vec<Finding> {
             .map(|(name, _)| name)
             .collect();
         if !covered.is_empty() {
-            let (id, end, covered) = (shown(&silence.id), shown(&silence.ends_at), names(covered));
+            let id = shown(&silence.id);
+            let end = silence.ends_at;
+            let covered = names(covered);
             findings.push(Finding::warning(format!(
-                "Alertmanager's silence {id} mutes on all hosts, until {end}: {covered}"
+                "Alertmanager's silence {id} mutes on all hosts, until {end:.3}: {covered}"
             )));
         }
     }

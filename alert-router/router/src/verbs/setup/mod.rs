@@ -30,7 +30,7 @@ pub use gjallarhorn_setup::yaml;
 use gjallarhorn_setup::{apply, disk, show};
 
 use super::cli::{Options, SetupOptions};
-use super::{FAILED, WRONG, complain, print, send_test, serve, system};
+use super::{FAILED, WRONG, exit_code, print, read_config, send_test, serve, system};
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::verbs::receiver;
 use crate::config::edit::{change, without_sections_of_setup};
@@ -61,12 +61,8 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         path: Some(path.clone()).filter(|path| path.exists()),
         ..Source::default()
     };
-    let old = match source.config() {
-        Ok(config) => config,
-        Err(error) => {
-            complain(error.as_ref());
-            return WRONG.into();
-        }
+    let Some(old) = read_config(&source) else {
+        return WRONG.into();
     };
     let done = match (flags.undo, flags.names_hosts()) {
         (true, true) => {
@@ -81,13 +77,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         (false, false) if is_set_up(&path) => mend(&path, &old, options, flags),
         (false, false) => set_up(&path, &old, options, flags),
     };
-    match done {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            complain(error.as_ref());
-            FAILED.into()
-        }
-    }
+    exit_code(done)
 }
 
 impl SetupOptions {
@@ -120,14 +110,8 @@ fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> R
 }
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
-    let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
     let mut new = old.clone();
-    let mut setup = Setup {
-        asks: !flags.yes,
-        secrets: Vec::new(),
-        folder,
-        typed: None,
-    };
+    let mut setup = Setup::new(path, !flags.yes);
     questions::ask_all(&mut new, &mut setup, options, flags)?;
     if setup.asks {
         offers::ask(path, &mut new)?;

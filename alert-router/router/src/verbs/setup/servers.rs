@@ -8,7 +8,6 @@ use gjallarhorn_service::runtime;
 use crate::api::Api;
 use crate::config::Access;
 use crate::config::file::Config;
-use crate::secrets::Credentials;
 use crate::terminal::ask;
 use crate::verbs::print;
 use crate::verbs::receiver::url;
@@ -82,12 +81,7 @@ fn optional(question: &str, usual: &str) -> Result<Option<String>> {
 impl Server {
     /// Whether the server is at this URL.
     fn answers_at(&self, url: &str) -> Result<()> {
-        let server = Api::new(
-            url,
-            &Access::default(),
-            &Credentials::default(),
-            Settings::default(),
-        )?;
+        let server = Api::connect(url, &Access::default(), Settings::default())?;
         let response = runtime::block_on(async { anyhow::Ok(server.get(self.path).await) })??;
         if response.status != 200 {
             bail!(

@@ -29,14 +29,8 @@ pub(super) fn ask(
     flags: &SetupOptions,
     record: &mut Record,
 ) -> Result<(Config, Setup)> {
-    let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
     let mut new = old.clone();
-    let mut setup = Setup {
-        asks: false,
-        secrets: Vec::new(),
-        folder,
-        typed: None,
-    };
+    let mut setup = Setup::new(path, false);
     new.set_up_targets(&flags.target_flags(), &mut setup)?;
     if new.remote_targets().next().is_none() && !flags.yes {
         first_target::ask_until_set(&mut new, &mut setup)?;
