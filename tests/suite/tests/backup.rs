@@ -160,7 +160,7 @@ fn a_backup_that_stops_is_reported_and_a_file_can_be_restored() -> Result<()> {
         assert_eq!(line::check_line("backup", first), [""; 0]);
     }
 
-    photos.run(&documented(RESTORE, "## restic")?)?;
+    photos.run(&documented(RESTORE, "## Restore from a backup of restic")?)?;
     let restored = photos
         .path("restored")
         .join(photos.path("photos/cat.jpg").strip_prefix("/")?);
@@ -241,7 +241,7 @@ fn a_damaged_snapshot_is_removed_as_its_runbook_says() -> Result<()> {
     // Another machine, which restores after this one has died, has no copy of it.
     fs::remove_dir_all(photos.path("cache"))?;
 
-    let restore = documented(RESTORE, "## restic")?;
+    let restore = documented(RESTORE, "## Restore from a backup of restic")?;
     let error = photos.run(&restore).unwrap_err().to_string();
     assert!(error.contains("failed to find snapshot"), "{error}");
     let commands = documented(
@@ -282,7 +282,7 @@ fn a_repository_without_its_packs_rings_until_it_is_repaired_as_its_runbook_says
     world.phone("its end", |message| {
         message.id == damaged.id && message.content().starts_with('✅')
     })?;
-    photos.run(&documented(RESTORE, "## restic")?)
+    photos.run(&documented(RESTORE, "## Restore from a backup of restic")?)
 }
 
 #[test]

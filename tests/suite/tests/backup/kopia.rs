@@ -72,7 +72,7 @@ fn a_kopia_server_is_read_and_a_file_restored() -> Result<()> {
         (page.value("backup_last_files", &[r#"target="photos""#]) == Some(1.0)).then_some(())
     })?;
 
-    let script = documented(RESTORE, "## kopia")?
+    let script = documented(RESTORE, "## Restore from a backup of kopia")?
         .replace("/path/to/FOLDER", &path("photos").display().to_string());
     let script = script
         .replace("/FILE", "/cat.jpg")

@@ -81,7 +81,9 @@ fn a_namespace_is_restored_as_documented() -> Result<()> {
     exporter_reads_it(&velero, now)?;
 
     velero.shell("kubectl -n media create configmap settings --from-literal language=se --dry-run=client -o yaml | kubectl apply -f -")?;
-    let output = velero.shell(&documented(RESTORE, "## Velero")?.replace("NAME", "monday"))?;
+    let output = velero.shell(
+        &documented(RESTORE, "## Restore from a backup of Velero")?.replace("NAME", "monday"),
+    )?;
     assert!(
         output.contains("pod/player") && output.contains("persistentvolumeclaim/films"),
         "{output}"
