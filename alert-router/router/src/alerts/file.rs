@@ -19,6 +19,11 @@ use super::value::{Any, Text, once};
 /// The set of the rules for other exporters, and the older name of its key.
 const HOUSE: &str = "house";
 
+/// The key that switches on the files of a set.
+pub(super) fn key_of(set: &str) -> &str {
+    if set == HOUSE { "other_exporters" } else { set }
+}
+
 /// The whole file.
 pub(super) struct File(pub(super) Settings);
 

@@ -9,6 +9,7 @@ use gjallarhorn_service::config::Span;
 use gjallarhorn_service::text::columns;
 
 use super::catalogue::catalogue;
+use super::file::key_of;
 use super::source::{SETTINGS, Source};
 
 /// All alerts by rule file, with a row for each case.
@@ -55,7 +56,8 @@ pub fn changes(source: &Source) -> Result<String> {
     let mut lines = Vec::new();
     for (set, files) in &source.settings.files {
         lines.push(format!(
-            "{set} rules: {}",
+            "{} rules: {}",
+            key_of(set),
             files.iter().cloned().collect::<Vec<_>>().join(", ")
         ));
     }
@@ -91,7 +93,7 @@ fn row(name: &str, alert: &Alert, case: &Case, has_exceptions: bool) -> [String;
     let file = if alert.set == "essential" {
         alert.file.clone()
     } else {
-        format!("{}: {}", alert.set, alert.file)
+        format!("{}: {}", key_of(&alert.set), alert.file)
     };
     let severity = match &values.severity {
         _ if !case.is_on => format!("off{}", mark(values.enabled.is_some())),

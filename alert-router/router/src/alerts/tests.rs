@@ -276,3 +276,15 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn the_list_calls_the_rules_for_other_exporters_by_their_key() {
+    let source = Source::parse("house: hosts").unwrap();
+    let changes = list::changes(&source).unwrap();
+    assert!(
+        changes.contains("other_exporters rules: hosts"),
+        "{changes}"
+    );
+    let table = list::table(&source).unwrap();
+    assert!(table.contains(" other_exporters: hosts "), "{table}");
+}
