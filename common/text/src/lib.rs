@@ -1,5 +1,5 @@
-//! Host names, durations and wildcards, as all crates read and write them. No input or output, and
-//! no dependencies.
+//! Host names, digits, durations and wildcards, as all crates read and write them. No input or
+//! output, and no dependencies.
 
 pub mod duration;
 pub mod host;

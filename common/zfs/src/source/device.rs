@@ -85,7 +85,7 @@ struct Command([u8; COMMAND_BYTES]);
 /// the call itself.
 pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) -> Reply {
     buffer.clear();
-    // The kernel would read another name, or none that ends.
+    // The name must fit into its field, and a zero byte would cut it short.
     if name.len() >= NAME_BYTES || name.contains('\0') {
         return Reply {
             errno: Errno::ENAMETOOLONG as i32,
