@@ -257,10 +257,11 @@ fn other_receivers_names_and_silences(version: Version) -> Result<()> {
         &["warning: Alertmanager sends under the name `home`, but `senders` expects `hom`"],
     )?;
 
-    let silence = |name: &str, value: &str| {
+    let never = "9999-12-31T23:59:59Z";
+    let silence = |name: &str, value: &str, end: &str| {
         let silence = serde_json::json!({
             "matchers": [{"name": name, "value": value, "isRegex": false}],
-            "startsAt": "2020-01-01T00:00:00Z", "endsAt": "2200-01-01T00:00:00Z", "createdBy": "a", "comment": "b",
+            "startsAt": "2020-01-01T00:00:00Z", "endsAt": end, "createdBy": "a", "comment": "b",
         });
         http::post(
             &format!("{url}/api/v2/silences"),
@@ -271,8 +272,8 @@ fn other_receivers_names_and_silences(version: Version) -> Result<()> {
     };
     assert_eq!(
         (
-            silence("instance", "odin")?,
-            silence("alertname", "ZfsPoolSuspended")?
+            silence("instance", "odin", never)?,
+            silence("alertname", "ZfsPoolSuspended", "2200-01-01T00:00:00Z")?
         ),
         (200, 200)
     );
@@ -281,7 +282,7 @@ fn other_receivers_names_and_silences(version: Version) -> Result<()> {
         &["mutes on all hosts, until 2200-01-01T00:00:00.000Z: ZfsPoolSuspended\n"],
     )?;
     assert_eq!(output.matches("silence").count(), 1, "{output}");
-    assert_eq!(silence("alertname", "Watchdog")?, 200);
+    assert_eq!(silence("alertname", "Watchdog", never)?, 200);
     stack.until_told(1, &["`Watchdog` is silenced or inhibited"])?;
     Ok(())
 }

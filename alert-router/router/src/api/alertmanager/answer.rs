@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use gjallarhorn_engine::{Engine, Severity, Suppression, Timestamp};
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer, de};
 use serde_json::{Value, json};
 
 /// The longest evidence that is read, in bytes.
@@ -51,7 +51,19 @@ pub(crate) struct Status {
 #[serde(rename_all = "camelCase")]
 pub struct Silence {
     pub(super) id: String,
+    #[serde(deserialize_with = "end_of_silence")]
     pub(super) ends_at: jiff::Timestamp,
+}
+
+/// People write the last day of 9999 for "never", but the timestamps of jiff end the day before.
+pub(super) fn end_of_silence<'de, D: Deserializer<'de>>(
+    input: D,
+) -> Result<jiff::Timestamp, D::Error> {
+    let text = String::deserialize(input)?;
+    match text.parse() {
+        Err(_) if text.starts_with("9999-12-3") => Ok(jiff::Timestamp::MAX),
+        end => end.map_err(de::Error::custom),
+    }
 }
 
 impl Alert {

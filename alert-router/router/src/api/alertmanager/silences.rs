@@ -5,7 +5,7 @@ use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
 
 use super::Silence;
-use super::answer::Status;
+use super::answer::{Status, end_of_silence};
 use crate::text::printable;
 
 /// The author of our silences.
@@ -21,6 +21,7 @@ pub(super) const LASTING: &str =
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Listed {
     pub(crate) id: String,
+    #[serde(deserialize_with = "end_of_silence")]
     pub(crate) ends_at: jiff::Timestamp,
     #[serde(default)]
     created_by: String,
@@ -169,5 +170,32 @@ impl Listed {
 
     pub(super) fn end(&self) -> Timestamp {
         Timestamp(self.ends_at.as_millisecond())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_silence_may_last_until_the_end_of_9999() {
+        let latest = jiff::Timestamp::MAX;
+        for (end, expected) in [
+            (
+                "1970-01-01T00:00:00.000Z",
+                Some(jiff::Timestamp::UNIX_EPOCH),
+            ),
+            ("9999-12-31T23:59:59.000Z", Some(latest)),
+            ("never", None),
+        ] {
+            let silence =
+                json!({"id": "a", "endsAt": end, "matchers": [], "status": {"state": "active"}});
+            let listed = Listed::deserialize(&silence).ok();
+            assert_eq!(listed.map(|one| one.ends_at), expected, "{end}");
+            let short = Silence::deserialize(&silence).ok();
+            assert_eq!(short.map(|one| one.ends_at), expected, "{end}");
+        }
     }
 }
