@@ -103,10 +103,11 @@ pub(crate) fn next_of(
         Some(later) if pending.len() < all => Next::WaitUntil(later),
         _ => Next::Idle,
     };
-    let selection = select(pending, target_state, now, max_single);
-    compose(selection, policy, target, target_state, now).map_or(otherwise, |notification| {
-        Next::Notification(Box::new(notification))
-    })
+    select(pending, target_state, now, max_single)
+        .and_then(|(kind, selected)| compose(kind, selected, policy, target, target_state, now))
+        .map_or(otherwise, |notification| {
+            Next::Notification(Box::new(notification))
+        })
 }
 
 /// The notifications for a target that may be sent by `until`.
@@ -127,48 +128,33 @@ pub(crate) fn candidates<'a>(
         .collect()
 }
 
-/// Selects one notification, or several of a kind for a digest if there are too many.
+/// Selects one notification, or several of a kind for a digest if there are too many. `None` if
+/// none is ready.
 fn select<'a>(
     candidates: Vec<Candidate<'a>>,
     target_state: &TargetState,
     now: Timestamp,
     max_single: usize,
-) -> Selection<'a> {
+) -> Option<(Kind, Vec<Candidate<'a>>)> {
     let is_ready = |candidate: &Candidate<'_>| candidate.pending.ready_at <= now;
     let ready = candidates.iter().filter(|candidate| is_ready(candidate));
-    let Some(priority) = ready.map(|candidate| candidate.priority(now)).min() else {
-        return Selection {
-            kind: Kind::Edit,
-            candidates: Vec::new(),
-        };
-    };
+    let priority = ready.map(|candidate| candidate.priority(now)).min()?;
     let (infos, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(Candidate::is_info);
     if priority == Priority::Low && infos.iter().any(is_ready) {
-        return Selection {
-            kind: Kind::Digest(Digest::Infos),
-            candidates: infos,
-        };
+        return Some((Kind::Digest(Digest::Infos), infos));
     }
     let mut ready: Vec<_> = others.into_iter().filter(is_ready).collect();
     ready.sort_by_key(|candidate| (candidate.pending.since, candidate.id));
     if let Some(digest) = digest_for(&ready, priority, target_state, now, max_single) {
         ready.retain(|candidate| fits(candidate, digest));
-        return Selection {
-            kind: Kind::Digest(digest),
-            candidates: ready,
-        };
+        return Some((Kind::Digest(digest), ready));
     }
     ready.retain(|candidate| candidate.priority(now) == priority);
     // New notifications and retries alternate, so that neither has to wait for all of the other.
     let is_next = |candidate: &Candidate<'_>| candidate.is_retry() != target_state.last_was_retry;
     let index = ready.iter().position(is_next).unwrap_or(0);
-    let next: Vec<_> = ready.into_iter().skip(index).take(1).collect();
-    Selection {
-        kind: next
-            .first()
-            .map_or(Kind::Edit, |candidate| candidate.pending.kind),
-        candidates: next,
-    }
+    let next = ready.into_iter().nth(index)?;
+    Some((next.pending.kind, vec![next]))
 }
 
 /// The digest into which the notifications of this priority should be combined, if they are too
@@ -250,12 +236,6 @@ pub(crate) struct Candidate<'a> {
     pub(crate) pending: Pending,
 }
 
-/// The candidates that are sent as one message. Only a digest has several.
-struct Selection<'a> {
-    kind: Kind,
-    candidates: Vec<Candidate<'a>>,
-}
-
 impl Candidate<'_> {
     /// An edit is as urgent as the new message that waits behind it, once that is due.
     fn priority(&self, now: Timestamp) -> Priority {
@@ -282,19 +262,16 @@ impl Candidate<'_> {
     }
 }
 
-/// Makes the notification; `None` if nothing was selected.
+/// Makes one notification of the candidates. Only a digest has several.
 fn compose(
-    selection: Selection<'_>,
+    kind: Kind,
+    mut candidates: Vec<Candidate<'_>>,
     policy: &Policy,
     target: &TargetName,
     target_state: &TargetState,
     now: Timestamp,
 ) -> Option<Notification> {
     let can = policy.targets.get(target)?.can;
-    let Selection {
-        kind,
-        mut candidates,
-    } = selection;
     limit(&mut candidates);
     let nothing_sent = DeliveryState::default();
     let first = candidates.first()?;

@@ -162,10 +162,7 @@ fn find(
 /// Lets a new message wait until the maintenance of its host has ended, and a message that is not
 /// critical until the quiet hours have.
 fn hold(pending: Pending, group: &Group, policy: &Policy) -> Pending {
-    let is_new = matches!(
-        pending.kind,
-        Kind::Firing | Kind::Escalated | Kind::Joined | Kind::Reminder | Kind::ResolvedLate
-    );
+    let is_new = pending.kind.is_new_alert() || pending.kind == Kind::ResolvedLate;
     // What makes no sound, such as a digest of info alerts, need not wait.
     if !is_new {
         return pending;
