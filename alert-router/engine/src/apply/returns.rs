@@ -10,7 +10,7 @@ use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
 use crate::state::Group;
-use crate::state::history::HistoryByAlert;
+use crate::state::history::{DAY, HistoryByAlert};
 use crate::state::tracked_alert::alert_key;
 use crate::time::Timestamp;
 use crate::webhook::Alert;
@@ -52,7 +52,7 @@ impl QuietReturns {
             if group.return_under_mute(&alert.fingerprint, severity) {
                 found.insert(alert_key(alert), Reason::Muted);
             } else if severity == Severity::Warning
-                && history.within_day(&alert.fingerprint, at) >= DAILY_RINGS
+                && history.within(DAY, &alert.fingerprint, at) >= DAILY_RINGS
                 && let Some(next_ring) = next_ring
                 && next_ring > at
             {

@@ -10,7 +10,7 @@ use crate::names::{AlertKey, hash_number};
 use crate::time::Timestamp;
 
 /// How long firings are kept.
-const DAY: Duration = Duration::from_secs(24 * 3600);
+pub(crate) const DAY: Duration = Duration::from_secs(24 * 3600);
 /// An alert is flapping from this many firings within [`HOUR`] on. That firing is still announced
 /// at once.
 const FLAPPING: usize = 4;
@@ -69,21 +69,17 @@ impl HistoryByAlert {
         self.0.get(&alert).map_or(0, Vec::len)
     }
 
-    /// How often an alert has fired within the day before `at`.
-    pub(crate) fn within_day(&self, fingerprint: &str, at: Timestamp) -> usize {
+    /// How often an alert has fired within `span` before `at`.
+    pub(crate) fn within(&self, span: Duration, fingerprint: &str, at: Timestamp) -> usize {
         let firings = self.firings(fingerprint).iter();
         firings
-            .filter(|firing| at.since(firing.received_at) < DAY)
+            .filter(|firing| at.since(firing.received_at) < span)
             .count()
     }
 
     /// Whether an alert has fired so often within the last hour that it is flapping.
     fn is_flapping(&self, fingerprint: &str, at: Timestamp) -> bool {
-        let last_hour = self
-            .firings(fingerprint)
-            .iter()
-            .filter(|firing| at.since(firing.received_at) < HOUR);
-        last_hour.count() >= FLAPPING
+        self.within(HOUR, fingerprint, at) >= FLAPPING
     }
 
     /// Until when a new message about a firing is held back: if it may be a late copy, or if the

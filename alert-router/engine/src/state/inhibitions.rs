@@ -6,6 +6,7 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use super::rules_by_name::RulesByName;
@@ -247,18 +248,21 @@ impl Inhibitions {
         true
     }
 
+    /// The entry of an alert; an empty one if no rule concerns it.
+    fn entry(&self, alert: &AlertRef) -> &Entry {
+        static EMPTY: LazyLock<Entry> = LazyLock::new(Entry::default);
+        self.alerts.get(alert).unwrap_or(&EMPTY)
+    }
+
     /// Whether an alert is critical, and not inhibited by `source` so far.
     pub(crate) fn is_critical_and_new_to(&self, alert: &AlertRef, source: &AlertRef) -> bool {
-        self.alerts.get(alert).is_some_and(|entry| {
-            entry.severity == Severity::Critical && entry.inhibited_by.as_ref() != Some(source)
-        })
+        let entry = self.entry(alert);
+        entry.severity == Severity::Critical && entry.inhibited_by.as_ref() != Some(source)
     }
 
     /// Whether other alerts can inhibit this one.
     pub(crate) fn is_target(&self, alert: &AlertRef) -> bool {
-        self.alerts
-            .get(alert)
-            .is_some_and(|entry| !entry.target_in.is_empty())
+        !self.entry(alert).target_in.is_empty()
     }
 
     /// Whether a rule lets `source` inhibit `target`.
@@ -268,35 +272,22 @@ impl Inhibitions {
 
     /// The buckets of the rules that do.
     fn rules(&self, source: &AlertRef, target: &AlertRef) -> impl Iterator<Item = Bucket> {
-        let of_source = self
-            .alerts
-            .get(source)
-            .map_or(&[][..], |entry| &entry.source_in);
-        let buckets = self
-            .alerts
-            .get(target)
-            .into_iter()
-            .flat_map(|entry| &entry.target_in);
-        let was_inhibited = self
-            .alerts
-            .get(target)
-            .is_some_and(|entry| entry.was_inhibited);
+        let of_source = self.entry(source);
+        let of_target = self.entry(target);
+        let buckets = of_target.target_in.iter();
         buckets
             .flat_map(|bucket| bucket.opposite())
             .filter(move |bucket| {
-                of_source.contains(bucket) && bucket.allows(source, target, was_inhibited)
+                of_source.source_in.contains(bucket)
+                    && bucket.allows(source, target, of_target.was_inhibited)
             })
     }
 
     /// Whether an alert was due before another one and can inhibit it. Of two that explain each
     /// other, the first keeps its message.
     pub(crate) fn comes_before(&self, alert: &AlertRef, other: &AlertRef) -> bool {
-        let Some(first) = self.alerts.get(alert) else {
-            return false;
-        };
-        let Some(second) = self.alerts.get(other) else {
-            return false;
-        };
+        let first = self.entry(alert);
+        let second = self.entry(other);
         first.due < second.due
             && first.severity >= second.severity
             && self.may_inhibit(alert, other)
@@ -304,9 +295,10 @@ impl Inhibitions {
 
     /// Whether the fault of a node or a cluster can inhibit this alert.
     pub(crate) fn may_follow_cluster(&self, alert: &AlertRef) -> bool {
-        self.alerts
-            .get(alert)
-            .is_some_and(|entry| entry.target_in.iter().any(|bucket| bucket.is_about_cluster))
+        self.entry(alert)
+            .target_in
+            .iter()
+            .any(|bucket| bucket.is_about_cluster)
     }
 
     /// Whether it did until now. That is told once.
@@ -318,16 +310,12 @@ impl Inhibitions {
 
     /// Whether the last webhook of its group lacked an alert.
     pub(crate) fn is_absent(&self, alert: &AlertRef) -> bool {
-        self.alerts.get(alert).is_some_and(|entry| entry.absent)
+        self.entry(alert).absent
     }
 
     /// The alerts that this one can inhibit and that no other does.
     pub(crate) fn free_targets(&self, source: &AlertRef) -> impl Iterator<Item = &AlertRef> {
-        let buckets = self
-            .alerts
-            .get(source)
-            .into_iter()
-            .flat_map(|entry| &entry.source_in);
+        let buckets = self.entry(source).source_in.iter();
         buckets
             .flat_map(|bucket| bucket.opposite())
             .filter_map(|bucket| self.free_targets.get(&bucket))
@@ -337,16 +325,15 @@ impl Inhibitions {
     /// The alerts that can inhibit this one: first the one that does, then the most severe of each
     /// rule.
     pub(crate) fn sources(&self, target: &AlertRef) -> impl Iterator<Item = &AlertRef> {
+        let entry = self.entry(target);
         // An iterator, so that a storm does not make a list of all sources for each alert.
-        self.alerts.get(target).into_iter().flat_map(move |entry| {
-            let buckets = entry.target_in.iter().flat_map(|bucket| bucket.opposite());
-            let by_rules = buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry));
-            entry
-                .inhibited_by
-                .iter()
-                .chain(by_rules)
-                .filter(move |source| self.can_explain(source, target, entry))
-        })
+        let buckets = entry.target_in.iter().flat_map(|bucket| bucket.opposite());
+        let by_rules = buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry));
+        entry
+            .inhibited_by
+            .iter()
+            .chain(by_rules)
+            .filter(move |source| self.can_explain(source, target, entry))
     }
 
     /// The sources that one rule has for an alert. One that is less severe than the alert cannot
@@ -446,9 +433,8 @@ impl Inhibitions {
     /// Whether an alert has no fresh data, and `source` inhibits it. Nothing new is known about it
     /// then, so that stays.
     pub(crate) fn is_in_doubt_under(&self, alert: &AlertRef, source: &AlertRef) -> bool {
-        self.alerts
-            .get(alert)
-            .is_some_and(|entry| entry.in_doubt && entry.inhibited_by.as_ref() == Some(source))
+        let entry = self.entry(alert);
+        entry.in_doubt && entry.inhibited_by.as_ref() == Some(source)
     }
 
     /// The alerts that those of a group inhibit.
@@ -458,9 +444,7 @@ impl Inhibitions {
 
     /// Whether an alert is critical.
     pub(crate) fn is_critical(&self, alert: &AlertRef) -> bool {
-        self.alerts
-            .get(alert)
-            .is_some_and(|entry| entry.severity == Severity::Critical)
+        self.entry(alert).severity == Severity::Critical
     }
 
     /// The alerts of a group that others inhibit.
@@ -472,9 +456,7 @@ impl Inhibitions {
 
     /// Whether this alert inhibits others.
     pub(crate) fn is_source(&self, alert: &AlertRef) -> bool {
-        self.alerts
-            .get(alert)
-            .is_some_and(|entry| !entry.inhibits.is_empty())
+        !self.entry(alert).inhibits.is_empty()
     }
 
     /// The alerts of other groups that the message of a group lists.
@@ -485,12 +467,7 @@ impl Inhibitions {
         let mut pending: Vec<&AlertRef> = roots.flat_map(|(_, entry)| &entry.inhibits).collect();
         let mut listed = BTreeSet::new();
         while let Some(alert) = pending.pop() {
-            pending.extend(
-                self.alerts
-                    .get(alert)
-                    .into_iter()
-                    .flat_map(|entry| &entry.inhibits),
-            );
+            pending.extend(&self.entry(alert).inhibits);
             listed.insert(alert);
         }
         listed.retain(|alert| alert.group != *id);
