@@ -61,20 +61,11 @@ impl Engine {
     /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because
     /// the router that wrote it had none.
     pub fn apply_format_1(&mut self, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
-        self.state.apply_format_1(&self.policy, at, event)
-    }
-}
-
-impl State {
-    fn apply_format_1(
-        &mut self,
-        policy: &Policy,
-        at: Timestamp,
-        event: &Format1Event,
-    ) -> Vec<Decision> {
+        let Self { state, policy, .. } = self;
         // That format has no event for a new target.
         for target in policy.targets.keys() {
-            self.target_states
+            state
+                .target_states
                 .entry(target.clone())
                 .or_insert_with(|| TargetState::new(at));
         }
@@ -82,13 +73,13 @@ impl State {
             Format1Event::Current(event) => {
                 let mut event = Current::from(event.clone());
                 if let Current::Started { notification } = &mut event {
-                    self.align(policy, notification);
+                    state.align(policy, notification);
                 }
-                apply(self, policy, &Commands::default(), at, &event)
+                apply(state, policy, &Commands::default(), at, &event)
             }
             Format1Event::Silent { source, since } => {
                 let mut log = DecisionLog::default();
-                self.report_silent_sender(
+                state.report_silent_sender(
                     &mut Context {
                         at,
                         policy,
@@ -102,7 +93,9 @@ impl State {
             }
         }
     }
+}
 
+impl State {
     /// Makes a notification refer to the groups as this engine has replayed them. It has other ids
     /// for its own alerts, and continues the episode of a flapping alert.
     fn align(&mut self, policy: &Policy, notification: &mut Notification) {
