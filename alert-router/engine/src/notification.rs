@@ -1,7 +1,5 @@
 //! A notification for one target.
 
-use std::collections::BTreeSet;
-
 use serde::{Deserialize, Serialize};
 
 use crate::names::{AlertKey, AttemptId, GroupId};
@@ -151,12 +149,8 @@ impl Kind {
 
 impl Notification {
     /// The new alerts of a short message, which is about one group.
-    pub(crate) fn news(&self) -> BTreeSet<&AlertKey> {
-        self.groups
-            .first()
-            .into_iter()
-            .flat_map(|notified| &notified.news)
-            .collect()
+    pub(crate) fn news(&self) -> &[AlertKey] {
+        self.groups.first().map_or(&[], |notified| &notified.news)
     }
 
     /// Whether it is a new message about firing alerts, which makes a sound.

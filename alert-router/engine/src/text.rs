@@ -77,6 +77,29 @@ pub(crate) fn cut(text: &str, limit: usize) -> String {
     format!("{kept}…")
 }
 
+/// The first lines that fit into `room`. Each takes its `length`, and one more for its break.
+pub(crate) fn fitting(
+    lines: impl Iterator<Item: Into<String>>,
+    room: usize,
+    length: fn(&str) -> usize,
+) -> Vec<String> {
+    let mut used = 0;
+    let fits = |line: &String| {
+        used += length(line) + 1;
+        used <= room
+    };
+    lines.map(Into::into).take_while(fits).collect()
+}
+
+/// The text that all have in common; `None` if they differ, or one is missing.
+pub(crate) fn shared(mut texts: impl Iterator<Item = Option<String>>) -> Option<String> {
+    let first = texts.next()??;
+    if texts.any(|text| text.as_ref() != Some(&first)) {
+        return None;
+    }
+    Some(first)
+}
+
 /// `02:10` in the given time zone.
 pub(crate) fn time_of_day(at: Timestamp, zone: &Zone) -> String {
     zone.local(at).strftime("%H:%M").to_string()

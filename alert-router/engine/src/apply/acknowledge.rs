@@ -7,43 +7,44 @@ use crate::names::GroupId;
 use crate::partner_news::next_version;
 use crate::state::{Group, State};
 use crate::text::day_and_time;
+use crate::time::Timestamp;
 
 impl State {
-    /// Pauses the reminders of a group, and shows in its message that somebody is on it.
-    pub(super) fn acknowledge(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let at = context.at;
-        if self.groups.get(id).is_some_and(|group| group.open) {
-            self.update_group(context.policy, id, |group| {
-                group.acknowledged_at = Some(at);
-                group.count_acknowledgement(context);
-            });
-            self.record_step(
-                context,
-                id,
-                DecisionKind::Acknowledged,
-                "somebody is on it".to_owned(),
-            );
+    /// Pauses the reminders of a group from `since` on, or with `None` lets them go on.
+    pub(super) fn acknowledge(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        since: Option<Timestamp>,
+    ) {
+        let is_news =
+            |group: &Group| group.open && (since.is_some() || group.acknowledged_at.is_some());
+        if !self.groups.get(id).is_some_and(is_news) {
+            return;
         }
+        self.update_group(context.policy, id, |group| {
+            group.acknowledged_at = since;
+            // A partner must learn of the change.
+            if context.policy.is_pair() {
+                group.acknowledgement_version =
+                    next_version(group.acknowledgement_version, context.at);
+            }
+        });
+        self.record_acknowledgement(context, id, since);
     }
 
-    /// Lets the reminders of a group go on.
-    pub(super) fn unacknowledge(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        if self
-            .groups
-            .get(id)
-            .is_some_and(|group| group.open && group.acknowledged_at.is_some())
-        {
-            self.update_group(context.policy, id, |group| {
-                group.acknowledged_at = None;
-                group.count_acknowledgement(context);
-            });
-            self.record_step(
-                context,
-                id,
-                DecisionKind::Acknowledged,
-                "nobody is on it any more".to_owned(),
-            );
-        }
+    /// Shows in the message of a group whether somebody is on it.
+    pub(super) fn record_acknowledgement(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        since: Option<Timestamp>,
+    ) {
+        let text = match since {
+            Some(_) => "somebody is on it",
+            None => "nobody is on it any more",
+        };
+        self.record_step(context, id, DecisionKind::Acknowledged, text.to_owned());
     }
 
     /// Shows in the message of a group whether Alertmanager sends its alerts. If it does not, there
@@ -96,14 +97,5 @@ impl State {
             group.add_to_timeline(at, &text, context.policy.bounds.timeline);
         });
         context.log.record(what, text).group(id);
-    }
-}
-
-impl Group {
-    /// A person has changed `acknowledged_at`, which a partner must learn.
-    fn count_acknowledgement(&mut self, context: &Context<'_>) {
-        if context.policy.is_pair() {
-            self.acknowledgement_version = next_version(self.acknowledgement_version, context.at);
-        }
     }
 }

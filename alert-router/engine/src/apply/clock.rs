@@ -124,10 +124,7 @@ impl State {
         let policy = context.policy;
         self.update_group(policy, id, |group| {
             // Alertmanager sends nothing about it, but its API still has it.
-            if group
-                .suppression
-                .is_some_and(|suppression| suppression.lasts(at))
-            {
+            if group.is_suppressed(at) {
                 group.last_webhook_at = at;
                 return;
             }
@@ -147,7 +144,7 @@ impl State {
                 policy.bounds.timeline,
             );
         });
-        self.update_inhibitions(context, id, u64::MAX);
+        self.update_inhibitions(context, [id], u64::MAX);
     }
 
     /// Gives up the notifications about a group for one target. Later changes are sent again. If it

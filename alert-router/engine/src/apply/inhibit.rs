@@ -79,26 +79,6 @@ impl State {
         self.inhibit(context, alerts, changed_lists);
     }
 
-    /// Decides about the alerts that are affected by a change of a group. Those that fired before
-    /// it have at most this revision.
-    pub(super) fn update_inhibitions(
-        &mut self,
-        context: &mut Context<'_>,
-        id: &GroupId,
-        revision: u64,
-    ) {
-        self.decide_about(context, [id], revision);
-    }
-
-    /// The same for several groups that changed at once, and in which no alert began to fire.
-    pub(super) fn update_inhibitions_together(
-        &mut self,
-        context: &mut Context<'_>,
-        ids: &[GroupId],
-    ) {
-        self.decide_about(context, ids, u64::MAX);
-    }
-
     /// Decides anew about the alerts that those of a group inhibit, because its own message is held
     /// back.
     pub(super) fn review_inhibited_by(&mut self, context: &mut Context<'_>, id: &GroupId) {
@@ -111,7 +91,9 @@ impl State {
         self.inhibit(context, affected, BTreeSet::new());
     }
 
-    fn decide_about<'a>(
+    /// Decides about the alerts that are affected by a change of some groups. Those that fired
+    /// before it have at most this revision, which is `u64::MAX` if no alert began to fire.
+    pub(super) fn update_inhibitions<'a>(
         &mut self,
         context: &mut Context<'_>,
         ids: impl IntoIterator<Item = &'a GroupId>,
@@ -231,20 +213,15 @@ impl State {
     /// list them from now on. If it was not announced, its first message lists them.
     fn takes_over_list(&self, alert: &AlertRef) -> bool {
         let was_announced = |firing: &TrackedAlert| {
-            firing.key == alert.key
-                && matches!(
-                    firing.inhibition,
-                    Inhibition::By {
-                        announced: true,
-                        ..
-                    }
-                )
+            matches!(
+                firing.inhibition,
+                Inhibition::By {
+                    announced: true,
+                    ..
+                }
+            )
         };
-        self.inhibitions.is_source(alert)
-            && self
-                .groups
-                .get(&alert.group)
-                .is_some_and(|group| group.firing().any(was_announced))
+        self.inhibitions.is_source(alert) && self.firing(alert).is_some_and(was_announced)
     }
 
     /// The alert that inhibits another one. Every target that would get the one must get the other.
@@ -309,26 +286,20 @@ impl State {
                 || (source.evidence_id().is_some()
                     && self.watchdogs(context, &group.sender).show_rules())
         };
-        group
-            .suppression
-            .is_some_and(|suppression| suppression.lasts(context.at))
-            || group
-                .firing()
-                .find(|firing| firing.key == source.key)
-                .is_some_and(is_watched)
+        group.is_suppressed(context.at) || self.firing(source).is_some_and(is_watched)
+    }
+
+    /// The alert behind a reference, if it fires.
+    fn firing(&self, alert: &AlertRef) -> Option<&TrackedAlert> {
+        let group = self.groups.get(&alert.group)?;
+        group.firing().find(|firing| firing.key == alert.key)
     }
 
     /// The text of each of these alerts, for the ledger.
     fn texts<'a>(&self, alerts: impl Iterator<Item = &'a AlertRef>) -> BTreeMap<AlertRef, String> {
         let alerts: BTreeSet<&AlertRef> = alerts.collect();
-        let text = |alert: &AlertRef| {
-            let found = self
-                .groups
-                .get(&alert.group)?
-                .firing()
-                .find(|firing| firing.key == alert.key)?;
-            Some((alert.clone(), describe::full_text(found)))
-        };
+        let text =
+            |alert: &AlertRef| Some((alert.clone(), describe::full_text(self.firing(alert)?)));
         alerts.into_iter().filter_map(text).collect()
     }
 }

@@ -113,8 +113,8 @@ pub(crate) fn apply(
             state.remove_unknown(context, group);
             state.forget_sender(context, group);
         }
-        Event::Acknowledged { group } => state.acknowledge(context, group),
-        Event::Unacknowledged { group } => state.unacknowledge(context, group),
+        Event::Acknowledged { group } => state.acknowledge(context, group, Some(at)),
+        Event::Unacknowledged { group } => state.acknowledge(context, group, None),
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
         Event::PartnerSeen { name } => state.partner_seen(context, name),
         Event::PartnerDown { name, reason } => state.partner_down(context, name, reason),

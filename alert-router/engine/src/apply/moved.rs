@@ -271,7 +271,7 @@ impl State {
 impl TrackedAlert {
     /// `None` until it has moved.
     pub(super) fn copies(&self) -> Option<&Vec<u64>> {
-        self.certainty.as_ref()?.copies.as_ref()
+        self.certainty().copies.as_ref()
     }
 
     /// Takes the labels of the newest copy. Returns `None` if one copy has ended and another still

@@ -9,6 +9,7 @@ use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::ending::Ending;
 use crate::fault::{Fault, Part};
+use crate::labels::packed::to_labels;
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
 use crate::state::{Group, OWN_SENDER, State, TrackedAlert};
@@ -85,13 +86,6 @@ impl OwnAlert<'_> {
             ..Alert::default()
         }
     }
-}
-
-fn to_labels<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Labels {
-    pairs
-        .into_iter()
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .collect()
 }
 
 fn webhooks_unreadable<'a>(sender: &str, reason: &'a str) -> OwnAlert<'a> {
@@ -200,12 +194,8 @@ impl State {
         &'a self,
         policy: &'a Policy,
     ) -> impl Iterator<Item = (&'a GroupId, Timestamp)> {
-        let own = self
-            .index
-            .own_alerts
-            .iter()
-            .filter_map(|id| self.groups.get_key_value(id));
-        own.filter(|(_, group)| group.open && group.severity() == Severity::Critical)
+        self.own_groups()
+            .filter(|(_, group)| group.open && group.severity() == Severity::Critical)
             .map(|(id, group)| {
                 let reminder = group
                     .next_reminder_at(policy)
@@ -240,10 +230,10 @@ impl State {
     /// may have changed since they began.
     pub(crate) fn faults_of(&self, part: Part) -> Vec<(&GroupId, &TrackedAlert)> {
         let mut found = Vec::new();
-        for id in &self.index.own_alerts {
-            let firing = self.groups.get(id).into_iter().flat_map(Group::firing);
-            let named =
-                firing.filter(|alert| alert.labels.get("alertname") == Some(part.alertname()));
+        for (id, group) in self.own_groups() {
+            let named = group
+                .firing()
+                .filter(|alert| alert.labels.get("alertname") == Some(part.alertname()));
             found.extend(named.map(|alert| (id, alert)));
         }
         found
@@ -259,15 +249,12 @@ impl State {
         let Some(fault) = fault else {
             let open = self.faults_of(part).into_iter();
             let ids: Vec<GroupId> = open.map(|(id, _)| id.clone()).collect();
-            let at = context.at;
-            return self.judge(context, &ids, |alert, transitions| {
-                transitions.end(
-                    alert,
-                    (Ending::Recovered, at),
-                    "the router sees that it works",
-                    at,
-                );
-            });
+            return self.end_all(
+                context,
+                &ids,
+                Ending::Recovered,
+                "the router sees that it works",
+            );
         };
         let alert = OwnAlert {
             name: part.alertname(),
@@ -392,15 +379,8 @@ impl State {
             .iter()
             .filter_map(|about| Some(self.own_group(about)?.0.clone()))
             .collect();
-        let at = context.at;
-        self.judge(context, &ids, |alert, transitions| {
-            transitions.end(
-                alert,
-                (Ending::Removed, at),
-                "the target is no longer in the configuration",
-                at,
-            );
-        });
+        let why = "the target is no longer in the configuration";
+        self.end_all(context, &ids, Ending::Removed, why);
     }
 
     /// A stopped target was given a new configuration, or a person wants it to be tried again.

@@ -64,7 +64,6 @@ impl State {
 
     /// Ends the alert about a partner that is no longer in the configuration. That is no recovery.
     pub(super) fn forget_other_partners(&mut self, context: &mut Context<'_>) {
-        let at = context.at;
         let name = context
             .policy
             .partner
@@ -80,14 +79,12 @@ impl State {
             .filter(|(_, group)| is_other(group))
             .map(|(id, _)| id.clone())
             .collect();
-        self.judge(context, &others, |alert, transitions| {
-            transitions.end(
-                alert,
-                (Ending::Removed, at),
-                "it is no longer the partner",
-                at,
-            );
-        });
+        self.end_all(
+            context,
+            &others,
+            Ending::Removed,
+            "it is no longer the partner",
+        );
     }
 
     /// Keeps what a person has said about a host, for the partner.
@@ -118,27 +115,9 @@ impl State {
 
     /// Applies what was learned. A group that has changed since it was compared is compared again.
     pub(super) fn learn(&mut self, context: &mut Context<'_>, news: &PartnerNews) {
-        let is_same = |state: &State, at: &GroupAt| {
-            state
-                .groups
-                .get(&at.id)
-                .is_some_and(|group| (group.episode, group.revision) == (at.episode, at.revision))
-        };
-        let told: Vec<_> = news
-            .told
-            .iter()
-            .filter(|(at, _)| is_same(self, at))
-            .collect();
-        let ended: Vec<_> = news
-            .ended
-            .iter()
-            .filter(|(at, _)| is_same(self, at))
-            .collect();
-        let acknowledged: Vec<_> = news
-            .acknowledged
-            .iter()
-            .filter(|(at, _)| is_same(self, at))
-            .collect();
+        let told = self.unchanged(&news.told);
+        let ended = self.unchanged(&news.ended);
+        let acknowledged = self.unchanged(&news.acknowledged);
         for (at, told) in told {
             self.update_group(context.policy, &at.id, |group| {
                 group.record_told(context, at, told)
@@ -163,6 +142,16 @@ impl State {
         }
     }
 
+    /// The news about groups that are still as they were when they were compared.
+    fn unchanged<'a, T>(&self, news: &'a [(GroupAt, T)]) -> Vec<&'a (GroupAt, T)> {
+        let is_same = |at: &GroupAt| {
+            self.groups
+                .get(&at.id)
+                .is_some_and(|group| (group.episode, group.revision) == (at.episode, at.revision))
+        };
+        news.iter().filter(|(at, _)| is_same(at)).collect()
+    }
+
     fn learn_acknowledgement(
         &mut self,
         context: &mut Context<'_>,
@@ -177,12 +166,7 @@ impl State {
             group.acknowledgement_version = theirs.version;
         });
         if has_changed {
-            let text = if theirs.since.is_some() {
-                "somebody is on it"
-            } else {
-                "nobody is on it any more"
-            };
-            self.record_step(context, id, DecisionKind::Acknowledged, text.to_owned());
+            self.record_acknowledgement(context, id, theirs.since);
         }
     }
 

@@ -115,7 +115,7 @@ impl State {
             self.record_step(context, &id, DecisionKind::Acknowledged, effect.to_owned());
             return Some(effect.to_owned());
         }
-        self.acknowledge(context, &id);
+        self.acknowledge(context, &id, Some(context.at));
         let until = context.at.after(ACKNOWLEDGED);
         let until = day_and_time(until, context.at, &context.policy.zone);
         Some(format!("somebody is on it, no reminders until {until}"))
@@ -193,7 +193,7 @@ impl State {
             message.confirmation = Some(format!("{} was taken back. {HINT}", reaction.emoji()));
         });
         if resumes_reminders && let Some(id) = id {
-            self.unacknowledge(context, &id);
+            self.acknowledge(context, &id, None);
         }
     }
 
@@ -234,11 +234,8 @@ impl Group {
             Kind::Joined | Kind::Escalated
                 if !notification.main_message && !notified.news.is_empty() =>
             {
-                let news = notification.news();
-                self.firing()
-                    .filter(|alert| news.contains(&alert.key))
-                    .map(TrackedAlert::firing_id)
-                    .collect()
+                let news = self.firing_among(notification.news());
+                news.into_iter().map(TrackedAlert::firing_id).collect()
             }
             // A 🔕 on the message about an end covers the returns.
             _ if !self.open => self.alerts.iter().map(TrackedAlert::firing_id).collect(),

@@ -139,9 +139,7 @@ impl State {
 
     /// Records that a webhook of this sender arrived and could be parsed.
     pub(super) fn update_sender(&mut self, context: &mut Context<'_>, name: &str) {
-        if let Some(sender) = self.senders.get_mut(name) {
-            sender.last_webhook_at = context.at;
-        } else if self.senders.len() < MAX_SENDERS {
+        if self.senders.len() < MAX_SENDERS || self.senders.contains_key(name) {
             self.senders
                 .entry(name.to_owned())
                 .or_default()

@@ -226,7 +226,7 @@ impl State {
         let unknown = group.unknown().count();
         let held = group.maintenance_until;
         self.put_back(context.policy, id.clone(), group);
-        self.update_inhibitions(context, id, revision_before);
+        self.update_inhibitions(context, [id], revision_before);
         if held > held_before {
             self.review_inhibited_by(context, id);
         }

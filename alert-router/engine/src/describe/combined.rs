@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::summary::{first_clause, full_text, place_and_clause, split_place, summary_has_place};
+use super::summary::{first_clause, full_text, place_and_clause, split_clause, summary_has_place};
 use super::third_party::ThirdParty;
 use crate::labels::affected_object::{AffectedObject, host, is_specific};
 use crate::state::TrackedAlert;
@@ -142,11 +142,7 @@ fn noun_for(noun: &str, count: usize) -> String {
 /// `{n} {label}s … (values)`.
 fn same_clause(alerts: &[&TrackedAlert], room: usize) -> Option<String> {
     let texts: Vec<String> = alerts.iter().map(|alert| full_text(alert)).collect();
-    let clauses = texts
-        .iter()
-        .map(|text| split_place(text))
-        .map(|(place, rest)| (place, first_clause(rest)));
-    let clauses: Vec<(&str, &str)> = clauses.collect();
+    let clauses: Vec<(&str, &str)> = texts.iter().map(|text| split_clause(text)).collect();
     let (first_place, first) = *clauses.first()?;
     let label = naming_label(alerts)?;
     let values: Vec<String> = alerts
@@ -242,9 +238,8 @@ fn disk_name<'a>(alert: &TrackedAlert, clause: &'a str) -> Option<&'a str> {
 /// two have in common.
 fn names_beside(alert: &TrackedAlert, first: &TrackedAlert) -> (String, String) {
     let [text, first_text] = [alert, first].map(full_text);
-    let [(place, clause), (first_place, clause_of_first)] = [&text, &first_text]
-        .map(|text| split_place(text))
-        .map(|(place, rest)| (place, first_clause(rest)));
+    let (place, clause) = split_clause(&text);
+    let (first_place, clause_of_first) = split_clause(&first_text);
     let short = match (disk_name(alert, clause), naming_label(&[alert, first])) {
         _ if place != first_place => place.to_owned(),
         // Two partitions of one disk differ in their pool.

@@ -29,7 +29,7 @@ use crate::names::{AlertKey, hash_number};
 use crate::policy::Severity;
 use crate::state::watchdog::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
-use crate::text::cut;
+use crate::text::{cut, shared};
 use crate::time::Timestamp;
 
 /// The longest subject, in UTF-16 units.
@@ -39,11 +39,7 @@ const MAX_SUBJECT: usize = 78;
 /// has neither evidence nor such a label. Without evidence the text counts, because `replica` may
 /// also name the thing that is broken.
 pub(crate) fn replica_id(alert: &TrackedAlert) -> Option<u64> {
-    if let Some(id) = alert
-        .certainty
-        .as_ref()
-        .and_then(|certainty| certainty.replica_id)
-    {
+    if let Some(id) = alert.certainty().replica_id {
         return Some(id);
     }
     alert
@@ -149,7 +145,7 @@ fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
 }
 
 /// The order of alerts in a line. The key decides between those that began together.
-fn place_in_line(alert: &TrackedAlert) -> (Reverse<Severity>, Timestamp, &AlertKey) {
+pub(crate) fn place_in_line(alert: &TrackedAlert) -> (Reverse<Severity>, Timestamp, &AlertKey) {
     (Reverse(alert.severity), alert.started_at(), &alert.key)
 }
 
@@ -189,10 +185,5 @@ pub(crate) fn place_among<'a>(
 
 /// The host that all firing alerts are about; `None` if there are several, or none is known.
 pub(crate) fn group_host(group: &Group) -> Option<String> {
-    let mut hosts = group.firing().map(|alert| host(&alert.labels));
-    let first = hosts.next()??;
-    if hosts.any(|host| host.as_ref() != Some(&first)) {
-        return None;
-    }
-    Some(first)
+    shared(group.firing().map(|alert| host(&alert.labels)))
 }

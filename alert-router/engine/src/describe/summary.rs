@@ -29,7 +29,7 @@ pub(crate) fn full_text(alert: &TrackedAlert) -> String {
 /// A short text about an alert: `pool tank DEGRADED`, `media/jellyfin-0 is crash looping`.
 pub(crate) fn short_text(alert: &TrackedAlert) -> String {
     if summary_has_place(alert) {
-        return cut(first_clause(split_place(&full_text(alert)).1), MAX_CLAUSE);
+        return cut(split_clause(&full_text(alert)).1, MAX_CLAUSE);
     }
     cut(&ThirdParty::new(alert).headline(), MAX_CLAUSE)
 }
@@ -69,10 +69,16 @@ pub(crate) fn split_place(text: &str) -> (&str, &str) {
     }
 }
 
+/// The place of a line, and the first clause after it.
+pub(super) fn split_clause(text: &str) -> (&str, &str) {
+    let (place, rest) = split_place(text);
+    (place, first_clause(rest))
+}
+
 /// `odin: pool tank DEGRADED`, for a line that begins with a place.
 pub(super) fn place_and_clause(text: &str) -> String {
-    let (place, rest) = split_place(text);
-    format!("{place}: {}", first_clause(rest))
+    let (place, clause) = split_clause(text);
+    format!("{place}: {clause}")
 }
 
 /// The first sentence of a line. What follows is the first thing to do.

@@ -6,7 +6,7 @@
 use std::net::SocketAddr;
 
 use super::affected_object::{AffectedObject, POD, is_address, node};
-use super::packed::PackedLabels;
+use super::packed::{PackedLabels, to_labels};
 use super::pod_name::{GENERATED, deployment_of, is_scheduled_time, owner_of_pod, without_suffix};
 use super::reporter::{Reporter, is_of_reporter};
 use crate::names::hash_number;
@@ -60,10 +60,7 @@ impl Identity {
             _ => is_of_reporter(labels, name) || changes_with_pod(labels, reporter, name),
         };
         labels.iter().find(|(name, _)| changes(name))?;
-        let lasting = labels.iter().filter(|(name, _)| !changes(name));
-        let labels = lasting
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect();
+        let labels = to_labels(labels.iter().filter(|(name, _)| !changes(name)));
         Some(Self { labels, pods })
     }
 

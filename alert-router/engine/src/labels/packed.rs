@@ -45,9 +45,7 @@ impl PackedLabels {
 
     /// The labels as a map, for the routes.
     pub(crate) fn to_labels(&self) -> Labels {
-        self.iter()
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect()
+        to_labels(self.iter())
     }
 
     /// The value of a label.
@@ -85,6 +83,14 @@ impl<'de> Deserialize<'de> for PackedLabels {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         Ok(Self::from(&Labels::deserialize(deserializer)?))
     }
+}
+
+/// A map of these names and values.
+pub(crate) fn to_labels<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Labels {
+    pairs
+        .into_iter()
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+        .collect()
 }
 
 /// The names and values of a map of labels.

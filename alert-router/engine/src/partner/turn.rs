@@ -150,10 +150,10 @@ fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_
 /// Until its first scrape, a Prometheus that returns still sees the faults that were repaired while
 /// it was away. Returns until when an alert waits that may be such an echo.
 fn echo_wait(view: &PartnerView, alert: &TrackedAlert) -> Option<Timestamp> {
-    let certainty = alert
-        .certainty
-        .as_ref()
-        .filter(|certainty| certainty.follows_end)?;
+    let certainty = alert.certainty();
+    if !certainty.follows_end {
+        return None;
+    }
     // Alertmanager may drop an echo and not report its end. If the fault is real, either Prometheus
     // sends it again.
     if let Some(doubt) = certainty.doubt.filter(|doubt| doubt.reason == Reason::Lost) {

@@ -67,26 +67,24 @@ impl ActionLinks {
     /// The text of the link to that page.
     pub const PAGE_LABEL: &str = "Details";
 
-    /// The URL of the page of an episode.
-    pub(crate) fn page(&self, group: &GroupId, episode: u64, until: Timestamp) -> String {
-        let path = format!("{}/{}/{episode}/{}", Self::PAGE_WORD, group.0, until.secs());
-        format!("{}/{path}/{}", self.url, (self.sign)(&path))
-    }
-
     /// The path that is signed: `ack/GROUP/EPISODE/SECONDS`, with the end of its validity.
     pub fn path(action: Action, group: &GroupId, episode: u64, until: Timestamp) -> String {
-        format!("{}/{}/{episode}/{}", action.word(), group.0, until.secs())
+        path(action.word(), group, episode, until)
     }
 
-    /// The URL for an action.
+    /// The URL for the word of an action, or for [`Self::PAGE_WORD`].
     pub(crate) fn link(
         &self,
-        action: Action,
+        word: &str,
         group: &GroupId,
         episode: u64,
         until: Timestamp,
     ) -> String {
-        let path = Self::path(action, group, episode, until);
+        let path = path(word, group, episode, until);
         format!("{}/{path}/{}", self.url, (self.sign)(&path))
     }
+}
+
+fn path(word: &str, group: &GroupId, episode: u64, until: Timestamp) -> String {
+    format!("{word}/{group}/{episode}/{}", until.secs())
 }

@@ -2,11 +2,11 @@
 //! The result has no markup: a kind of target writes the spans in its own.
 
 use super::content::{AlertList, Content};
-use super::message::{ChatMessage, Link, Span};
+use super::message::{ChatMessage, Span};
 use super::{discord, escape, mail};
 use crate::notification::{Kind, Notification};
 use crate::policy::Severity;
-use crate::text::{cut, units};
+use crate::text::{cut, fitting, units};
 
 /// The most UTF-16 units of a message. Telegram takes 4,096, Slack 4,000.
 const MAX_TEXT: usize = 3600;
@@ -67,7 +67,7 @@ pub(super) fn render(content: &Content, notification: &Notification) -> ChatMess
         line,
         paragraphs,
         footer,
-        links: links.iter().map(Link::from).collect(),
+        links: links.to_vec(),
         silent,
         announces: if announces {
             Some(notification.severity)
@@ -130,12 +130,7 @@ fn details(content: &Content, is_rich: bool) -> Vec<Vec<Span>> {
 /// The lines of the alerts that fit into `room`, with the number of the others; and whether all
 /// fit.
 fn list(alerts: &AlertList, room: usize, has_file: bool) -> (String, bool) {
-    let mut used = 50;
-    let fits = |line: &&str| {
-        used += units(line) + 1;
-        used <= room
-    };
-    let mut lines: Vec<String> = alerts.lines().take_while(fits).map(str::to_owned).collect();
+    let mut lines = fitting(alerts.lines(), room.saturating_sub(50), units);
     let left_out = alerts.len() - lines.len();
     let file = if has_file { ", all in the file" } else { "" };
     if left_out > 0 {

@@ -22,7 +22,7 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
     if alerts.is_empty() {
         return;
     }
-    alerts.sort_by_key(|&alert| (Reverse(alert.severity), alert.started_at(), &alert.key));
+    alerts.sort_by_key(|&alert| describe::place_in_line(alert));
     let mut texts = named(&alerts);
     if alerts.len() > MAX_NAMED {
         texts.push(format!(

@@ -3,8 +3,8 @@
 
 use std::cmp::Reverse;
 
-use super::links::{self, Link};
-use super::{line, unknown};
+use super::message::Link;
+use super::{line, links, unknown};
 use crate::describe::{self, MAX_TEXT};
 use crate::event::Suppression;
 use crate::labels::affected_object::is_informative;
@@ -21,7 +21,7 @@ const MAX_TIMELINE: usize = 8;
 /// The most facts that are shown.
 const MAX_FACTS: usize = 5;
 /// The longest description or action, in UTF-16 units.
-pub(super) const MAX_SENTENCE: usize = 600;
+const MAX_SENTENCE: usize = 600;
 /// The longest name of a host before an action, in UTF-16 units.
 const MAX_PLACE: usize = 64;
 
@@ -101,7 +101,7 @@ impl Content {
         policy: &Policy,
         notification: &Notification,
     ) -> Self {
-        let news = line::new_alerts(group, notification);
+        let news = group.firing_among(notification.news());
         let is_about_news = line::is_about_news(group, notification, &news);
         // A line about one alert must not be followed by the command for another.
         let main_alert = line::first_alert(group, notification);
@@ -139,7 +139,7 @@ impl Content {
             } else {
                 AlertList::default()
             },
-            new_alerts: new_alerts(group, notification),
+            new_alerts: new_alerts(&news, notification),
             omissions: omissions(group, policy, notification.at),
             facts: facts(group),
             since: Some(group.started_at()),
@@ -187,6 +187,11 @@ fn description(
     }
     let alert = firing_alert
         .filter(|alert| group.alerts.len() == 1 || describe::summary_has_place(alert))?;
+    meaning(alert)
+}
+
+/// What an alert means.
+pub(super) fn meaning(alert: &TrackedAlert) -> Option<String> {
     describe::description(alert).map(|text| cut(&text, MAX_SENTENCE))
 }
 
@@ -334,7 +339,6 @@ impl AlertList {
             let mark = line::alert_mark(alert);
             self.lines.push_str(&format!("{mark} {line}\n"));
             self.rows.push_str(&row(alert, text));
-            self.rows.push('\n');
             self.count += 1;
         }
     }
@@ -343,7 +347,6 @@ impl AlertList {
     pub(super) fn add_to_file(&mut self, alerts: &[&TrackedAlert]) {
         for alert in alerts {
             self.rows.push_str(&row(alert, &describe::full_text(alert)));
-            self.rows.push('\n');
         }
     }
 
@@ -370,14 +373,7 @@ pub(super) fn all_alerts(groups: &[&Group]) -> AlertList {
     let mut list = AlertList::default();
     for group in groups {
         let mut alerts: Vec<&TrackedAlert> = group.alerts.iter().collect();
-        alerts.sort_by_key(|&alert| {
-            (
-                Reverse(alert.firing),
-                Reverse(alert.severity),
-                alert.started_at(),
-                &alert.key,
-            )
-        });
+        alerts.sort_by_key(|&alert| (Reverse(alert.firing), describe::place_in_line(alert)));
         list.add(&alerts);
     }
     list
@@ -385,12 +381,10 @@ pub(super) fn all_alerts(groups: &[&Group]) -> AlertList {
 
 /// The new alerts of a short message. Empty if there is only one, because the first line of the
 /// message describes it.
-pub(super) fn new_alerts(group: &Group, notification: &Notification) -> AlertList {
-    let keys = notification.news();
+fn new_alerts(news: &[&TrackedAlert], notification: &Notification) -> AlertList {
     let mut list = AlertList::default();
-    if keys.len() > 1 {
-        let new = group.firing().filter(|alert| keys.contains(&alert.key));
-        list.add(&new.take(MAX_NEW_ALERTS).collect::<Vec<_>>());
+    if notification.news().len() > 1 {
+        list.add(&news[..news.len().min(MAX_NEW_ALERTS)]);
     }
     list
 }
@@ -413,5 +407,5 @@ fn row(alert: &TrackedAlert, text: &str) -> String {
     let severity = alert.severity.as_str();
     let fingerprint = clean(&alert.key.fingerprint);
     let rest = cut(&format!("{text} {{{labels}}}"), MAX_ROW);
-    format!("{state} {severity} since {started}{ended} #{fingerprint}: {rest}")
+    format!("{state} {severity} since {started}{ended} #{fingerprint}: {rest}\n")
 }

@@ -200,8 +200,6 @@ fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
         description: describe::description(alert),
         action: describe::action(alert),
         runbook_url: links::runbook_url(alert, policy),
-        links: links::to_other_programs(alert)
-            .map(|link| Link::from(&link))
-            .collect(),
+        links: links::to_other_programs(alert).collect(),
     }
 }

@@ -1,14 +1,14 @@
 //! The content of a digest: how many alerts of which severity, the first one, and the full list.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::content::{self, Content};
 use super::line::{self, CLOSED, RESOLVED, UNKNOWN};
+use super::message::Link;
 use super::{infos, links};
 use crate::describe;
-use crate::names::{AlertKey, GroupId};
+use crate::names::GroupId;
 use crate::notification::{Digest, Notification, NotifiedGroup};
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
@@ -30,15 +30,8 @@ struct Part<'a> {
 impl<'a> Part<'a> {
     fn of(state: &'a State, notified: &NotifiedGroup) -> Option<Self> {
         let (id, group) = state.groups.get_key_value(&notified.group)?;
-        let keys: BTreeSet<&AlertKey> = notified.news.iter().collect();
-        Some(Self {
-            id,
-            group,
-            news: group
-                .firing()
-                .filter(|alert| keys.contains(&alert.key))
-                .collect(),
-        })
+        let news = group.firing_among(&notified.news);
+        Some(Self { id, group, news })
     }
 
     fn alerts(&self) -> Vec<&'a TrackedAlert> {
@@ -93,7 +86,7 @@ impl<'a> Part<'a> {
     }
 
     /// The links of such a digest.
-    fn links(&self, policy: &Policy, at: Timestamp) -> Vec<links::Link> {
+    fn links(&self, policy: &Policy, at: Timestamp) -> Vec<Link> {
         self.first_alert()
             .map(|alert| links::for_digest(self.id, self.group, alert, policy, at))
             .unwrap_or_default()

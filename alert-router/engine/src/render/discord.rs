@@ -11,7 +11,7 @@ use super::message::{Attachment, DiscordMessage, Embed, Field, Link};
 use super::{escape, links};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
-use crate::text::{cut, units};
+use crate::text::{cut, fitting, units};
 use crate::time::Timestamp;
 
 /// Limits of the parts; `title + description + fields + footer` ≤ 256 + 3400 + 7·(60 + 240) + 200 <
@@ -118,7 +118,7 @@ fn text(
 ) -> String {
     let mut lines = vec![escape_and_cut(&content.line, MAX_LINE, escape::discord)];
     if !has_embed {
-        lines.extend(alert_lines(&content.new_alerts, MAX_TEXT_LIST / 2).0);
+        lines.extend(alert_lines(&content.new_alerts, MAX_TEXT_LIST / 2));
         // An end needs no action.
         if notification.kind != Kind::Resolved
             && let Some(action) = &content.action
@@ -148,7 +148,10 @@ fn text(
                 .map(|text| escape_and_cut(text, room / 3, escape::discord)),
         );
         let used = used(&lines);
-        lines.extend(alert_lines(&content.alerts, MAX_TEXT_LIST.saturating_sub(used)).0);
+        lines.extend(alert_lines(
+            &content.alerts,
+            MAX_TEXT_LIST.saturating_sub(used),
+        ));
     }
     let text = lines.join("\n");
     match content.hint {
@@ -211,17 +214,14 @@ fn description(content: &Content) -> (String, bool) {
         .chain([&timeline, &omissions, &hint])
         .map(|part| units(part) + 2)
         .sum();
-    let (mut alerts, is_complete) =
-        alert_lines(&content.alerts, MAX_DESCRIPTION.saturating_sub(used + 40));
-    if !is_complete {
-        alerts.push(format!(
-            "… and {} more, all in the file",
-            content.alerts.len() - alerts.len()
-        ));
+    let mut alerts = alert_lines(&content.alerts, MAX_DESCRIPTION.saturating_sub(used + 40));
+    let left_out = content.alerts.len() - alerts.len();
+    if left_out > 0 {
+        alerts.push(format!("… and {left_out} more, all in the file"));
     }
     parts.extend([alerts.join("\n"), omissions, timeline, hint]);
     parts.retain(|part| !part.is_empty());
-    (parts.join("\n\n"), is_complete)
+    (parts.join("\n\n"), left_out == 0)
 }
 
 /// A sentence of the rule, with its commands in code spans.
@@ -229,17 +229,9 @@ fn sentence(text: &str) -> String {
     escape_and_cut(text, MAX_SENTENCE, escape::discord_with_code)
 }
 
-/// The lines of the alerts, as many as fit into `room`, and whether all do.
-fn alert_lines(alerts: &AlertList, room: usize) -> (Vec<String>, bool) {
-    let mut used = 0;
-    let lines = alerts.lines().map(escape::discord);
-    let lines = lines.take_while(|line| {
-        used += units(line) + 1;
-        used <= room
-    });
-    let lines: Vec<String> = lines.collect();
-    let is_complete = lines.len() == alerts.len();
-    (lines, is_complete)
+/// The lines of the alerts, as many as fit into `room`.
+fn alert_lines(alerts: &AlertList, room: usize) -> Vec<String> {
+    fitting(alerts.lines().map(escape::discord), room, units)
 }
 
 /// `02:10 disk gone · 02:12 spare in`. Discord shows the times in the time zone of each reader.
@@ -301,9 +293,9 @@ fn fields(content: &Content) -> Vec<Field> {
 
 /// One row of link buttons. Discord accepts only URLs whose host contains a dot; the mail contains
 /// the others.
-fn buttons(links: &[links::Link]) -> Vec<Link> {
-    let accepted = links.iter().filter(|link| link.host_has_dot).take(5);
-    accepted.map(Link::from).collect()
+fn buttons(links: &[Link]) -> Vec<Link> {
+    let accepted = links.iter().filter(|link| links::host_has_dot(link));
+    accepted.take(5).cloned().collect()
 }
 
 /// The list of all alerts as a file. Mails use it, too.

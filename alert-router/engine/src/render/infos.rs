@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::content::{self, AlertList, Content, MAX_SENTENCE};
+use super::content::{self, AlertList, Content};
 use super::line;
 use crate::describe;
 use crate::names::{AlertKey, GroupId};
 use crate::notification::{Notification, NotifiedGroup};
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
-use crate::text::cut;
+use crate::text::shared;
 
 /// Whether the message about a single group says the same as a digest would.
 pub(super) fn are_one_whole_group(state: &State, groups: &[NotifiedGroup]) -> bool {
@@ -73,10 +73,8 @@ pub(super) fn only_new(
         ),
         subject: title.clone(),
         title,
-        description: shared(&new, |alert| {
-            describe::description(alert).map(|text| cut(&text, MAX_SENTENCE))
-        }),
-        action: shared(&new, content::action),
+        description: shared(new.iter().copied().map(content::meaning)),
+        action: shared(new.iter().copied().map(content::action)),
         alerts,
         attach_list: !is_all,
         footer: if groups.len() == 1 {
@@ -107,19 +105,4 @@ fn new_alerts<'a>(
         .collect();
     new.sort_by_cached_key(|alert| (!alert.firing, describe::full_text(alert)));
     new
-}
-
-/// A text, if it is the same for all alerts.
-fn shared(
-    alerts: &[&TrackedAlert],
-    text: impl Fn(&TrackedAlert) -> Option<String>,
-) -> Option<String> {
-    let first = text(alerts.first()?)?;
-    if alerts
-        .iter()
-        .any(|alert| text(alert).as_ref() != Some(&first))
-    {
-        return None;
-    }
-    Some(first)
 }

@@ -12,7 +12,7 @@ use crate::policy::{Policy, Severity};
 use crate::state::certainty::Ending;
 use crate::state::history::Repeats;
 use crate::state::{Group, TrackedAlert};
-use crate::text::{clean, cut, day_and_time, duration, ordinal, units};
+use crate::text::{clean, cut, day_and_time, duration, ordinal, shared, units};
 use crate::time::Timestamp;
 
 /// The longest line with its mark, in UTF-16 units. A push notification shows about this much.
@@ -95,7 +95,7 @@ pub(super) fn open_text(group: &Group, policy: &Policy, now: Timestamp) -> Strin
 pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notification) -> String {
     let now = notification.at;
     let delay = delay(policy, notification);
-    let news = new_alerts(group, notification);
+    let news = group.firing_among(notification.news());
     if is_about_news(group, notification, &news) {
         let mark = if is_test(group) {
             TEST
@@ -143,7 +143,7 @@ pub(super) fn first_alert<'a>(
     group: &'a Group,
     notification: &Notification,
 ) -> Option<&'a TrackedAlert> {
-    let news = new_alerts(group, notification);
+    let news = group.firing_among(notification.news());
     let alerts = match group.unknown_since() {
         _ if is_about_news(group, notification, &news) => news,
         _ if group.stale || !group.open || news.is_empty() => describe::relevant_alerts(group),
@@ -238,18 +238,6 @@ fn delay_reason(notification: &Notification) -> String {
         .as_ref()
         .map(|reason| cut(&clean(reason), MAX_REASON));
     reason.map_or_else(String::new, |reason| format!(" ({reason})"))
-}
-
-/// The alerts of a notification that are new beside those of earlier messages.
-pub(super) fn new_alerts<'a>(
-    group: &'a Group,
-    notification: &Notification,
-) -> Vec<&'a TrackedAlert> {
-    let keys = notification.news();
-    group
-        .firing()
-        .filter(|alert| keys.contains(&alert.key))
-        .collect()
 }
 
 /// Why the message is late, or else how often the alerts have fired. Both together would leave no
@@ -360,13 +348,7 @@ pub(super) fn subject(group: &Group) -> String {
 
 /// The rule's text for the end, if all alerts of the group have the same.
 fn rule_text(group: &Group) -> Option<String> {
-    let mut texts: Vec<String> = group
-        .alerts
-        .iter()
-        .map(describe::resolved_text)
-        .collect::<Option<_>>()?;
-    texts.dedup();
-    if texts.len() == 1 { texts.pop() } else { None }
+    shared(group.alerts.iter().map(describe::resolved_text))
 }
 
 /// `told late: odin: pool tank DEGRADED, from 02:09 to 02:24 (Discord 503)`.

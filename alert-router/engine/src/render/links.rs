@@ -7,13 +7,13 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use url::Url;
 
 use super::cluster_name::is_inside_cluster;
-use super::message;
+use super::message::Link;
 use crate::labels::identity::Identity;
+use crate::labels::packed::to_labels;
 use crate::names::GroupId;
 use crate::policy::{Action, ActionLinks, Policy};
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
-use crate::webhook::Labels;
 
 /// How the alert rules name a runbook of this project: by its path on the router.
 const RUNBOOKS: &str = "/runbooks/";
@@ -27,25 +27,6 @@ const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'.')
     .remove(b'_')
     .remove(b'~');
-
-/// A link. Its URL is http or https and contains only ASCII characters that are safe in an HTML
-/// attribute.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Link {
-    pub(super) label: String,
-    pub(super) url: String,
-    /// Whether the host contains a dot. Discord accepts no other for a button.
-    pub(super) host_has_dot: bool,
-}
-
-impl From<&Link> for message::Link {
-    fn from(link: &Link) -> Self {
-        Self {
-            label: link.label.clone(),
-            url: link.url.clone(),
-        }
-    }
-}
 
 /// The links of a group, from the annotations of its main alert.
 pub(super) fn for_alert(
@@ -72,7 +53,7 @@ pub(super) fn for_alert(
         // The notice of a maintenance is no alert, and has no page.
         Some(links) if !group.is_notice() => link(
             ActionLinks::PAGE_LABEL,
-            &links.page(id, group.episode, at.after(VALID)),
+            &links.link(ActionLinks::PAGE_WORD, id, group.episode, at.after(VALID)),
         ),
         _ => None,
     };
@@ -120,9 +101,9 @@ fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> 
             Action::Silence => links.can_silence && !group.is_own(),
             Action::Close => group.unknown().next().is_some(),
         });
-    let url = |action| links.link(action, id, group.episode, at.after(VALID));
+    let url = |action: Action| links.link(action.word(), id, group.episode, at.after(VALID));
     possible
-        .filter_map(|action: Action| link(action.label(), &url(action)))
+        .filter_map(|action| link(action.label(), &url(action)))
         .collect()
 }
 
@@ -175,7 +156,8 @@ fn sent_link(label: &'static str, url: &str, alert: &TrackedAlert) -> Option<Lin
     Some(link)
 }
 
-/// A link; `None` if the URL is missing, too long or not safe.
+/// A link; `None` if the URL is missing, too long or not safe. A safe one is http or https and
+/// contains only ASCII characters that are safe in an HTML attribute.
 fn link(label: &'static str, url: &str) -> Option<Link> {
     let url = url.trim();
     let safe = url
@@ -191,7 +173,6 @@ fn link(label: &'static str, url: &str) -> Option<Link> {
         return None;
     }
     let parsed = Url::parse(url).ok()?;
-    let host_has_dot = parsed.host_str()?.trim_matches('.').contains('.');
     // Another scheme may start a program, and a user name may pass for the host.
     if !matches!(parsed.scheme(), "http" | "https") || parsed.authority().contains('@') {
         return None;
@@ -199,8 +180,13 @@ fn link(label: &'static str, url: &str) -> Option<Link> {
     Some(Link {
         label: label.to_owned(),
         url: url.to_owned(),
-        host_has_dot,
     })
+}
+
+/// Whether the host of a link contains a dot.
+pub(super) fn host_has_dot(link: &Link) -> bool {
+    let has_dot = |host: &str| host.trim_matches('.').contains('.');
+    Url::parse(&link.url).is_ok_and(|url| url.host_str().is_some_and(has_dot))
 }
 
 /// The URL of Alertmanager's form for a new silence, with matchers for the group's labels.
@@ -208,16 +194,12 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
     if group.external_url.is_empty() {
         return String::new();
     }
-    let label = |name: &str| {
-        alert
-            .labels
-            .get(name)
-            .map(|value| (name.to_owned(), value.to_owned()))
-    };
-    let alert_labels: Labels = ["alertname", "node", "instance"]
-        .into_iter()
-        .filter_map(label)
-        .collect();
+    let label = |name| Some((name, alert.labels.get(name)?));
+    let alert_labels = to_labels(
+        ["alertname", "node", "instance"]
+            .into_iter()
+            .filter_map(label),
+    );
     let labels = if group.labels.is_empty() {
         &alert_labels
     } else {
@@ -233,11 +215,7 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
         && labels.keys().any(|name| !lasting.labels.contains_key(name))
     {
         identity = lasting;
-        identity.labels.retain(|name, value| {
-            group
-                .firing()
-                .all(|other| other.labels.get(name) == Some(value))
-        });
+        group.retain_shared(&mut identity.labels);
         // The URL of a button has no room for all.
         identity.labels.retain(|name, _| {
             !["container", "endpoint", "prometheus", "metrics_path"].contains(&name.as_str())
@@ -285,6 +263,7 @@ pub(super) fn for_digest(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::webhook::Labels;
 
     #[test]
     fn a_runbook_of_this_project_is_linked_only_where_it_is_known_to_be() {
@@ -350,12 +329,12 @@ mod tests {
     fn only_safe_http_urls_become_links() {
         for good in ["https://a.example/x?y=%22#z", "HTTP://10.0.0.1:9090/graph"] {
             assert!(
-                link("Graph", good).is_some_and(|link| link.host_has_dot),
+                link("Graph", good).is_some_and(|link| host_has_dot(&link)),
                 "{good}"
             );
         }
         assert_eq!(
-            link("Graph", "http://odin:9090/").map(|link| link.host_has_dot),
+            link("Graph", "http://odin:9090/").map(|link| host_has_dot(&link)),
             Some(false)
         );
         for bad in [

@@ -24,10 +24,6 @@ pub(super) fn render(content: &Content, notification: &Notification) -> MailMess
         .iter()
         .filter(|root| **root != notification.seed);
     MailMessage {
-        subject: cut(&content.subject, MAX_SUBJECT),
-        text: text(content),
-        html: Html { content }.to_string(),
-        message_id_seed: notification.seed.clone(),
         references_seed: thread_root.cloned().collect(),
         importance: importance(notification, content),
         attachment: if content.attach_list || unlisted(content).is_some() {
@@ -35,6 +31,7 @@ pub(super) fn render(content: &Content, notification: &Notification) -> MailMess
         } else {
             None
         },
+        ..report(content, notification.seed.clone())
     }
 }
 
@@ -48,7 +45,7 @@ pub(super) fn importance(notification: &Notification, content: &Content) -> Impo
     }
 }
 
-/// Renders a mail that belongs to no notification.
+/// Renders the mail without what a notification adds: thread, importance and attachment.
 pub(super) fn report(content: &Content, message_id_seed: String) -> MailMessage {
     MailMessage {
         subject: cut(&content.subject, MAX_SUBJECT),

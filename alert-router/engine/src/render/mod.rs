@@ -239,16 +239,7 @@ fn shared_labels(group: &Group) -> Labels {
     let Some(first) = group.firing().next() else {
         return Labels::new();
     };
-    let is_shared = |name: &str, value: &str| {
-        group
-            .firing()
-            .all(|alert| alert.labels.get(name) == Some(value))
-    };
-    let shared = first
-        .labels
-        .iter()
-        .filter(|(name, value)| is_shared(name, value));
-    shared
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .collect()
+    let mut labels = first.labels.to_labels();
+    group.retain_shared(&mut labels);
+    labels
 }

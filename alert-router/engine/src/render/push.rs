@@ -2,9 +2,10 @@
 //! these out in its own format.
 
 use super::content::Content;
-use super::message::{Attachment, Importance, Link, PushMessage};
+use super::message::{Attachment, Importance, PushMessage};
 use super::{discord, mail};
 use crate::notification::{Kind, Notification};
+use crate::text::fitting;
 
 /// The longest text, in bytes. An ntfy server takes 4,096 by default.
 const MAX_TEXT: usize = 3500;
@@ -29,7 +30,7 @@ pub(super) fn render(content: &Content, notification: &Notification) -> PushMess
     PushMessage {
         title: content.line.clone(),
         text,
-        links: content.links.iter().map(Link::from).collect(),
+        links: content.links.clone(),
         importance: if discord::is_silent(content, notification) {
             Importance::Low
         } else {
@@ -72,18 +73,8 @@ fn sentences(content: &Content) -> Vec<String> {
 /// The lines of the alerts that fit after the sentences, and how many are left out.
 fn alerts(content: &Content, sentences: &[String]) -> (Vec<String>, usize) {
     let used: usize = sentences.iter().map(|part| part.len() + 2).sum();
-    let mut left = MAX_TEXT.saturating_sub(used + 40);
-    let fits = |line: &&str| {
-        let fits = line.len() < left;
-        left = left.saturating_sub(line.len() + 1);
-        fits
-    };
-    let lines: Vec<String> = content
-        .alerts
-        .lines()
-        .take_while(fits)
-        .map(str::to_owned)
-        .collect();
+    let room = MAX_TEXT.saturating_sub(used + 40);
+    let lines = fitting(content.alerts.lines(), room, str::len);
     let left_out = content.alerts.len() - lines.len();
     (lines, left_out)
 }

@@ -23,7 +23,7 @@ const LOOKBACK: Duration = Duration::from_secs(5 * 60);
 #[serde(transparent)]
 pub(crate) struct EndedAlerts(BTreeMap<String, Ended>);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Ended {
     /// The `startsAt` of the sender.
     starts_at: Timestamp,
@@ -46,10 +46,7 @@ impl EndedAlerts {
 
     /// Remembers an end.
     pub(crate) fn record(&mut self, alert: &TrackedAlert, was_suppressed: bool) {
-        let by_person = alert
-            .certainty
-            .as_ref()
-            .is_some_and(|certainty| certainty.by_person);
+        let by_person = alert.certainty().by_person;
         // Neither a person nor missing reports show what the data says.
         let proven_at = if by_person || alert.ending() == Ending::NoLongerReported {
             None
@@ -71,10 +68,7 @@ impl EndedAlerts {
     pub(crate) fn record_copy(&mut self, copy: &Alert) {
         let ended = Ended {
             starts_at: copy.starts_at,
-            evaluated: Timestamp::default(),
-            by_person: false,
-            was_suppressed: false,
-            proven_at: None,
+            ..Ended::default()
         };
         self.insert(&copy.fingerprint, ended);
     }

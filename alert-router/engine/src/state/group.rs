@@ -1,6 +1,6 @@
 //! A group of alerts. An episode begins when one of them fires and ends when none does.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -141,9 +141,25 @@ impl Group {
         self.alerts.iter().filter(|alert| alert.firing)
     }
 
+    /// The alerts that fire and have one of these keys.
+    pub(crate) fn firing_among(&self, keys: &[AlertKey]) -> Vec<&TrackedAlert> {
+        let keys = BTreeSet::from_iter(keys);
+        self.firing()
+            .filter(|alert| keys.contains(&alert.key))
+            .collect()
+    }
+
     /// The alerts that fire and that no other alert inhibits.
     pub(crate) fn uninhibited(&self) -> impl Iterator<Item = &TrackedAlert> {
         self.firing().filter(|alert| !alert.is_inhibited())
+    }
+
+    /// Keeps only the labels that all firing alerts have.
+    pub(crate) fn retain_shared(&self, labels: &mut Labels) {
+        labels.retain(|name, value| {
+            self.firing()
+                .all(|alert| alert.labels.get(name) == Some(value))
+        });
     }
 
     /// Whether other alerts inhibit all that is known of the group, so that there is nothing to
@@ -231,6 +247,12 @@ impl Group {
     pub(crate) fn is_acknowledged(&self) -> bool {
         self.acknowledged_at
             .is_some_and(|at| self.firing().all(|alert| alert.changed_at <= at))
+    }
+
+    /// Whether Alertmanager still holds its alerts back at a time, as far as is known.
+    pub(crate) fn is_suppressed(&self, at: Timestamp) -> bool {
+        self.suppression
+            .is_some_and(|suppression| suppression.lasts(at))
     }
 
     /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and

@@ -269,14 +269,16 @@ impl State {
             .or_else(|| self.groups.get_key_value(self.aliases.get(id)?))
     }
 
+    /// The groups of the router's own alerts.
+    pub(crate) fn own_groups(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
+        let ids = self.index.own_alerts.iter();
+        ids.filter_map(|id| self.groups.get_key_value(id))
+    }
+
     /// The open groups that say that a partner does not answer.
     pub(crate) fn alerts_about_partner(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
-        let own = self
-            .index
-            .own_alerts
-            .iter()
-            .filter_map(|id| self.groups.get_key_value(id));
-        own.filter(|(_, group)| group.open && group.is_about_partner())
+        self.own_groups()
+            .filter(|(_, group)| group.open && group.is_about_partner())
     }
 
     pub(crate) fn is_partner_down(&self) -> bool {

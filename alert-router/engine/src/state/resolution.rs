@@ -1,41 +1,40 @@
 //! What the [`Certainty`] of an alert means for the alert and for its group.
 
+use std::sync::LazyLock;
+
 use super::certainty::{Certainty, Doubt, Ending, Reason, Scraped};
 use super::{Group, TrackedAlert};
 use crate::time::Timestamp;
 
 impl TrackedAlert {
+    /// What is known besides its status; the default if nothing is stored.
+    pub(crate) fn certainty(&self) -> &Certainty {
+        static NOTHING: LazyLock<Certainty> = LazyLock::new(Certainty::default);
+        self.certainty.as_deref().unwrap_or(&NOTHING)
+    }
+
     pub(crate) fn certainty_mut(&mut self) -> &mut Certainty {
         self.certainty.get_or_insert_default()
     }
 
     /// The id in its evidence.
     pub(crate) fn evidence_id(&self) -> Option<&str> {
-        self.certainty.as_ref()?.id.as_deref()
+        self.certainty().id.as_deref()
     }
 
     /// The time of its own newest evidence.
     pub(crate) fn evaluated(&self) -> Timestamp {
-        self.certainty
-            .as_ref()
-            .map(|certainty| certainty.evaluated)
-            .unwrap_or_default()
+        self.certainty().evaluated
     }
 
     /// The time of the newest evidence about it, its own or that of a Watchdog alert.
     pub(crate) fn newest_evidence(&self) -> Timestamp {
-        self.certainty
-            .as_ref()
-            .map(|certainty| certainty.evaluated.max(certainty.reported))
-            .unwrap_or_default()
+        self.evaluated().max(self.certainty().reported)
     }
 
     /// The `startsAt` that the sender's webhooks have now.
     pub(crate) fn senders_start(&self) -> Timestamp {
-        self.certainty
-            .as_ref()
-            .and_then(|certainty| certainty.restarted_at)
-            .unwrap_or(self.key.starts_at)
+        self.certainty().restarted_at.unwrap_or(self.key.starts_at)
     }
 
     pub(crate) fn doubt(&self) -> Option<Doubt> {
@@ -43,7 +42,7 @@ impl TrackedAlert {
         if !self.firing {
             return None;
         }
-        self.certainty.as_ref()?.doubt
+        self.certainty().doubt
     }
 
     pub(crate) fn is_lost(&self) -> bool {
@@ -54,8 +53,7 @@ impl TrackedAlert {
     /// When its sender reported its end, by the router's clock. The end of another project's alert
     /// may be confirmed only minutes later, and it counts as firing until then.
     pub(crate) fn end_reported_at(&self) -> Option<Timestamp> {
-        let doubt = self.certainty.as_ref().and_then(|known| known.doubt);
-        match doubt {
+        match self.certainty().doubt {
             // An alert with evidence is lost only if it has expired, which is no end.
             Some(doubt) if doubt.reason == Reason::Lost && self.evidence_id().is_none() => {
                 Some(doubt.noticed_at)
@@ -67,9 +65,7 @@ impl TrackedAlert {
 
     /// Whether Alertmanager has dropped it, without evidence of its end.
     pub(crate) fn was_dropped(&self) -> bool {
-        self.certainty
-            .as_ref()
-            .is_some_and(|certainty| certainty.dropped_at.is_some())
+        self.certainty().dropped_at.is_some()
     }
 
     /// What Prometheus has said about its scrape target since it was lost.
@@ -77,7 +73,7 @@ impl TrackedAlert {
         if !self.is_lost() {
             return None;
         }
-        self.certainty.as_ref()?.scraped
+        self.certainty().scraped
     }
 
     pub(crate) fn is_unknown(&self) -> bool {
@@ -86,10 +82,7 @@ impl TrackedAlert {
 
     /// How it ended, if it has.
     pub(crate) fn ending(&self) -> Ending {
-        self.certainty
-            .as_ref()
-            .map(|certainty| certainty.ending)
-            .unwrap_or_default()
+        self.certainty().ending
     }
 }
 

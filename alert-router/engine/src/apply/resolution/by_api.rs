@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::apply::{Context, ReceivedWebhook};
-use crate::names::{AlertKey, GroupId};
+use crate::names::AlertKey;
 use crate::state::watchdog::Watchdog;
 use crate::state::{Group, State, TrackedAlert};
 use crate::webhook::evidence::Report;
@@ -36,13 +36,16 @@ impl State {
         let is_affected =
             |group: &Group| group.open && group.sender == sender && group.firing().any(is_gone);
         let affected = self.groups.iter().filter(|(_, group)| is_affected(group));
-        let affected: Vec<(GroupId, Webhook)> = affected
-            .map(|(id, group)| (id.clone(), group.webhook_with_end(is_gone)))
+        let affected: Vec<_> = affected
+            .map(|(id, group)| {
+                (
+                    id.clone(),
+                    group.delivery.clone(),
+                    group.webhook_with_end(is_gone),
+                )
+            })
             .collect();
-        for (id, webhook) in affected {
-            let Some(delivery) = self.groups.get(&id).map(|group| group.delivery.clone()) else {
-                continue;
-            };
+        for (id, delivery, webhook) in affected {
             let received = ReceivedWebhook {
                 sender,
                 delivery: &delivery,

@@ -73,12 +73,7 @@ impl Lost<'_> {
     /// stop of Prometheus.
     fn end_by_watchdog(&self) -> Option<End> {
         let recovered = |why| Some(((Ending::Recovered, self.dropped_at()), why));
-        if self
-            .alert
-            .certainty
-            .as_ref()
-            .is_some_and(|certainty| certainty.is_unwatched)
-        {
+        if self.alert.certainty().is_unwatched {
             return recovered("the sender no longer has it");
         }
         let other_may_send_it = self.watchdogs.are_shared && self.waited() < SHARED_END_WAIT;
@@ -141,11 +136,7 @@ impl Lost<'_> {
     }
 
     fn dropped_at(&self) -> Timestamp {
-        self.alert
-            .certainty
-            .as_ref()
-            .and_then(|certainty| certainty.dropped_at)
-            .unwrap_or(self.at)
+        self.alert.certainty().dropped_at.unwrap_or(self.at)
     }
 
     fn waited(&self) -> Duration {

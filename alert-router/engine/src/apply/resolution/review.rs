@@ -101,13 +101,27 @@ impl State {
         }
         // Only now, so that an alert is not announced because the one that explains it was judged
         // first.
-        self.update_inhibitions_together(context, ids);
+        self.update_inhibitions(context, ids, u64::MAX);
         self.update_causes(context, &changed);
     }
 
     /// Reviews the alerts of some groups that are in doubt.
     pub(crate) fn review(&mut self, context: &mut Context<'_>, ids: &[GroupId]) {
         self.judge(context, ids, |_, _| {});
+    }
+
+    /// Ends all alerts of some groups now. `why` is for the ledger.
+    pub(crate) fn end_all(
+        &mut self,
+        context: &mut Context<'_>,
+        ids: &[GroupId],
+        ending: Ending,
+        why: &'static str,
+    ) {
+        let at = context.at;
+        self.judge(context, ids, |alert, transitions| {
+            transitions.end(alert, (ending, at), why, at);
+        });
     }
 
     /// Remembers ends, so that later webhooks about the same firings are recognised.
@@ -288,13 +302,10 @@ fn read_report(
 /// It has the alert if it has listed it before, or if it has taken the place of those that did. One
 /// that ran beside them is a replica.
 fn has_alert(report: &Report<'_>, alert: &TrackedAlert) -> bool {
-    let Some(certainty) = alert
-        .certainty
-        .as_ref()
-        .filter(|certainty| !certainty.reported_by.is_empty())
-    else {
+    let certainty = alert.certainty();
+    if certainty.reported_by.is_empty() {
         return true;
-    };
+    }
     let has_taken_over = report.started >= certainty.reported
         && report.evaluated.since(certainty.reported) >= TAKEN_OVER_AFTER;
     certainty.reported_by.contains(&report.started) || has_taken_over
@@ -357,10 +368,7 @@ impl Group {
                     .doubt()
                     .is_some_and(|doubt| doubt.reason != Reason::NoData)
         };
-        let is_silenced = self
-            .suppression
-            .is_some_and(|suppression| suppression.lasts(context.at));
-        if self.unknown().any(is_unrepeated) && !is_silenced {
+        if self.unknown().any(is_unrepeated) && !self.is_suppressed(context.at) {
             self.remind_if_due(context, id, "there is still no data");
         }
         self.remind_if_refused(context, id);

@@ -230,12 +230,14 @@ impl State {
         let Some(name) = group.and_then(Group::silent_sender).map(str::to_owned) else {
             return;
         };
-        let at = context.at;
         self.senders.remove(&name);
         self.outage.take_if(|outage| outage.sender == name);
-        self.judge(context, std::slice::from_ref(id), |alert, transitions| {
-            transitions.end(alert, (Ending::Removed, at), "a person has closed it", at);
-        });
+        self.end_all(
+            context,
+            std::slice::from_ref(id),
+            Ending::Removed,
+            "a person has closed it",
+        );
     }
 
     fn outage_of(&self, name: &str) -> Option<&Outage> {
