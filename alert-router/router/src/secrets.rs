@@ -9,6 +9,7 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
+use gjallarhorn_client::{Proxies, Settings};
 use gjallarhorn_service::failure::Failure;
 use gjallarhorn_service::secret::{Environment, Secret, SecretFile, environment, scrub};
 use gjallarhorn_service::{bounded, lock};
@@ -57,6 +58,16 @@ impl Credentials {
     #[must_use]
     pub fn certificate(&self, path: Option<&Path>) -> Option<Vec<u8>> {
         self.certificates.get(path?).cloned()
+    }
+
+    /// The settings of a client for a target: the proxies of the environment, and this additional
+    /// root certificate.
+    pub(crate) fn client_settings(&self, extra_root_file: Option<&Path>) -> Settings {
+        Settings {
+            extra_roots: self.certificate(extra_root_file),
+            proxies: Proxies::from_environment(&environment),
+            ..Settings::default()
+        }
     }
 }
 

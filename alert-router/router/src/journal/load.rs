@@ -1,8 +1,10 @@
 //! Reads the journal when the router starts.
 
 use std::io::Read as _;
+use std::time::Duration;
 
 use flate2::read::ZlibDecoder;
+use gjallarhorn_engine::Timestamp;
 use rusqlite::Row;
 
 use super::Entry;
@@ -88,6 +90,12 @@ impl StoredRateLimit {
             wait_ms: *wait_ms,
             until_ms: *until_ms,
         })
+    }
+
+    /// How much of the wait is left at `now`; never more than all, even if the clock was set back.
+    pub(crate) fn left(&self, now: Timestamp) -> Duration {
+        let left = self.until_ms.saturating_sub(now.0).min(self.wait_ms);
+        Duration::from_millis(left.try_into().unwrap_or(0))
     }
 }
 

@@ -11,10 +11,9 @@ use std::time::Duration;
 use anyhow::{Context, Result, anyhow};
 use bytes::Bytes;
 use gjallarhorn_client::{
-    Client, Delivery as Sent, ErrorKind, Method, Proxies, Request, Response, Settings,
+    Client, Delivery as Sent, ErrorKind, Method, Request, Response, Settings,
 };
 use gjallarhorn_engine::{Attachment, Draft, Notification, Outcome, Severity};
-use gjallarhorn_service::secret::environment;
 use tokio::time::Instant;
 use tracing::warn;
 
@@ -80,16 +79,8 @@ fn start(workers: &mut Workers, name: &str, service: impl Service) {
         .rate_limits
         .iter()
         .find(|row| row.webhook == name && row.route == ROUTE);
-    let left = stored.map_or(0, |row| {
-        row.until_ms
-            .saturating_sub(shared.clock.now().0)
-            .min(row.wait_ms)
-    });
-    let pace = Pace::new(
-        service.rate(),
-        Instant::now(),
-        Duration::from_millis(left.try_into().unwrap_or(0)),
-    );
+    let left = stored.map_or(Duration::ZERO, |row| row.left(shared.clock.now()));
+    let pace = Pace::new(service.rate(), Instant::now(), left);
     workers.start(
         name,
         Chat {
@@ -212,15 +203,9 @@ impl<S: Service> Chat<S> {
 
 /// A client for a service on the internet. `http://` is allowed only to this machine.
 pub(crate) fn client(credentials: &Credentials, extra_root_file: Option<&Path>) -> Result<Client> {
-    let (extra_roots, proxies) = (
-        credentials.certificate(extra_root_file),
-        Proxies::from_environment(&environment),
-    );
     Ok(Client::new(Settings {
-        extra_roots,
-        proxies,
         plain_loopback: true,
-        ..Settings::default()
+        ..credentials.client_settings(extra_root_file)
     })?)
 }
 

@@ -21,9 +21,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
-use gjallarhorn_client::{Client, Method, Proxies, Settings};
-use gjallarhorn_engine::{Capabilities, Mentions, Severity, Target};
-use gjallarhorn_service::secret::{SecretFile, environment};
+use gjallarhorn_client::{Client, Method, Settings};
+use gjallarhorn_engine::{Mentions, Severity, Target};
+use gjallarhorn_service::secret::SecretFile;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -80,19 +80,12 @@ impl Named for Discord {
     const KEY: &str = "discord";
 
     fn target(&self) -> Target {
-        let can = Capabilities {
-            edit: true,
-            attach: true,
-            thread: false,
-            greylisting: false,
-        };
         let mentions = [Severity::Critical, Severity::Warning]
             .map(|severity| (severity, self.mentions(severity)))
             .into();
         Target {
-            can,
             mentions,
-            silent: false,
+            ..Target::default()
         }
     }
 
@@ -174,18 +167,14 @@ impl Discord {
 
     /// An HTTPS client for Discord, or for a fake one if the configuration says so.
     fn client(&self, credentials: &Credentials) -> Result<Client> {
-        let extra_roots = credentials.certificate(self.extra_root_file.as_deref());
         // Discord requires this form.
         let home =
             gjallarhorn_release::published("README.md").unwrap_or_else(|| "gjallarhorn".to_owned());
         let user_agent = format!("DiscordBot ({home}, {})", env!("CARGO_PKG_VERSION"));
-        let proxies = Proxies::from_environment(&environment);
         let settings = Settings {
             user_agent,
-            extra_roots,
-            proxies,
             plain_loopback: self.allow_http_loopback,
-            ..Settings::default()
+            ..credentials.client_settings(self.extra_root_file.as_deref())
         };
         Ok(Client::new(settings)?)
     }

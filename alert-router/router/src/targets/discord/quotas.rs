@@ -29,10 +29,7 @@ pub struct MessageQuota {
 impl MessageQuota {
     /// A new message is sent now.
     pub fn sent(&mut self, now: Duration) {
-        self.sent.push_back(now);
-        while self.sent.len() > MOST_MESSAGES {
-            self.sent.pop_front();
-        }
+        remember(&mut self.sent, now, MOST_MESSAGES);
     }
 
     /// The last message never reached Discord.
@@ -92,10 +89,7 @@ pub struct CircuitBreaker {
 impl CircuitBreaker {
     /// A response counted as an invalid request.
     pub fn invalid(&mut self, now: Duration) {
-        self.times.push_back(now);
-        while self.times.len() > MOST_INVALID {
-            self.times.pop_front();
-        }
+        remember(&mut self.times, now, MOST_INVALID);
     }
 
     /// No request may be sent before this time; zero while the circuit is closed.
@@ -105,6 +99,14 @@ impl CircuitBreaker {
             Some(first) if self.times.len() >= MOST_INVALID => *first + BAN_WINDOW,
             _ => Duration::ZERO,
         }
+    }
+}
+
+/// Adds a time, and keeps only the last `most`.
+pub(super) fn remember(times: &mut VecDeque<Duration>, now: Duration, most: usize) {
+    times.push_back(now);
+    while times.len() > most {
+        times.pop_front();
     }
 }
 

@@ -13,7 +13,7 @@
 use std::collections::{HashMap, VecDeque};
 use std::time::Duration;
 
-use super::quotas::{CircuitBreaker, MARGIN, MessageQuota};
+use super::quotas::{CircuitBreaker, MARGIN, MessageQuota, remember};
 use super::response::Response;
 
 /// The shortest wait after a 429 that names no limit (Cloudflare sends those, with an HTML body).
@@ -295,13 +295,6 @@ fn wait_after_429(bucket: &mut Bucket, response: &Response) -> (Duration, bool) 
 
 fn clamp(wait: Duration) -> Duration {
     wait.min(CEILING)
-}
-
-fn remember(times: &mut VecDeque<Duration>, now: Duration, most: usize) {
-    times.push_back(now);
-    while times.len() > most {
-        times.pop_front();
-    }
 }
 
 /// When the next request fits into a sliding window of `burst` requests in `width`.

@@ -232,8 +232,6 @@ pub(super) fn restored_limiter(
         let Some(route) = Route::from_word(&bucket.route) else {
             continue;
         };
-        let left =
-            u64::try_from(bucket.until_ms.saturating_sub(wall.0).min(bucket.wait_ms)).unwrap_or(0);
         let (webhook, remaining) = (bucket.webhook.clone(), bucket.remaining);
         limiter.restore(
             now,
@@ -241,7 +239,7 @@ pub(super) fn restored_limiter(
                 webhook,
                 route,
                 remaining,
-                wait: Duration::from_millis(left),
+                wait: bucket.left(wall),
             },
         );
     }

@@ -15,7 +15,7 @@ use lettre::transport::smtp::commands::{Data, Mail, Rcpt, Starttls};
 use lettre::transport::smtp::extension::{ClientId, MailParameter};
 use lettre::transport::smtp::response::Response;
 use tokio::net::TcpStream;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::timeout;
 
 use super::smtp_error::{SmtpError, Step};
 use super::stream::{self, Encrypted};
@@ -88,24 +88,26 @@ impl<'a> Session<'a> {
 
     /// The same with the bytes that `mail` returns when the server is ready for them.
     pub(super) async fn deliver_latest(
-        mut self,
+        self,
         envelope: &Envelope,
         mail: &Latest<'_>,
     ) -> Result<String, SmtpError> {
-        let ends = Instant::now() + self.settings.timeout;
-        match timeout_at(ends, self.run(Some((envelope, mail)))).await {
-            Ok(done) => done,
-            Err(_) => Err(self.timed_out()),
-        }
+        self.run_in_time(Some((envelope, mail))).await
     }
 
     /// Connects and logs in, but sends no mail.
     ///
     /// # Errors
     /// [`SmtpError`].
-    pub async fn check(mut self) -> Result<String, SmtpError> {
-        let ends = Instant::now() + self.settings.timeout;
-        match timeout_at(ends, self.run(None)).await {
+    pub async fn check(self) -> Result<String, SmtpError> {
+        self.run_in_time(None).await
+    }
+
+    async fn run_in_time(
+        mut self,
+        mail: Option<(&Envelope, &Latest<'_>)>,
+    ) -> Result<String, SmtpError> {
+        match timeout(self.settings.timeout, self.run(mail)).await {
             Ok(done) => done,
             Err(_) => Err(self.timed_out()),
         }
@@ -120,7 +122,7 @@ impl<'a> Session<'a> {
         };
         let reply = self.transact(&mut connection, envelope, bytes).await;
         // The reply is known. A server that does not answer QUIT cannot change it.
-        let _ = tokio::time::timeout(Duration::from_secs(1), connection.quit()).await;
+        let _ = timeout(Duration::from_secs(1), connection.quit()).await;
         let reply = reply.map_err(|error| self.failed(&error))?;
         Ok(format!(
             "{} {}",

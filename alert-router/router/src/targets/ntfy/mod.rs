@@ -11,12 +11,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use gjallarhorn_client::{
-    Client, Delivery as Sent, Error, ErrorKind, Method, Proxies, Request, Response, Settings,
+    Client, Delivery as Sent, Error, ErrorKind, Method, Request, Response, Settings,
 };
 use gjallarhorn_engine::{
     Attachment, Capabilities, Draft, Notification, Outcome, PushMessage, Target,
 };
-use gjallarhorn_service::secret::{Secret, SecretFile, environment};
+use gjallarhorn_service::secret::{Secret, SecretFile};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
@@ -98,13 +98,9 @@ impl Named for Ntfy {
 
 impl Ntfy {
     fn topic(&self, credentials: &Credentials) -> Result<Topic> {
-        let extra_roots = credentials.certificate(self.extra_root_file.as_deref());
-        let proxies = Proxies::from_environment(&environment);
         let settings = Settings {
-            extra_roots,
-            proxies,
             plain_anywhere: self.allow_http,
-            ..Settings::default()
+            ..credentials.client_settings(self.extra_root_file.as_deref())
         };
         Ok(Topic {
             config: self.clone(),
@@ -139,9 +135,7 @@ impl Service for Topic {
     /// attachments, or without room for them, refuses only the file.
     /// <https://docs.ntfy.sh/publish/#attachments>
     async fn attach(&mut self, message: &Posted, file: File) -> Result<(), Outcome> {
-        let unusable = |error: anyhow::Error| Outcome::Gone {
-            reason: self.secrets.scrub(&format!("{error:#}")),
-        };
+        let unusable = |error| self.unusable(error);
         let (server, topic) = self.address().map_err(unusable)?;
         let text = if file.is_image() {
             "Graph"
@@ -170,12 +164,9 @@ impl Service for Topic {
 
 impl Topic {
     async fn send(&self, message: &PushMessage) -> Outcome {
-        match self.publish(message).await {
-            Ok(outcome) => outcome,
-            Err(error) => Outcome::Gone {
-                reason: self.secrets.scrub(&format!("{error:#}")),
-            },
-        }
+        self.publish(message)
+            .await
+            .unwrap_or_else(|error| self.unusable(error))
     }
 
     /// # Errors
@@ -240,6 +231,12 @@ impl Topic {
         split(url.reveal()).with_context(|| {
             format!("{file}: not the URL of an ntfy topic, which looks like https://ntfy.sh/TOPIC. A topic has only letters, digits, `-` and `_`")
         })
+    }
+
+    fn unusable(&self, error: anyhow::Error) -> Outcome {
+        Outcome::Gone {
+            reason: self.secrets.scrub(&format!("{error:#}")),
+        }
     }
 
     fn outcome(&self, response: &Response) -> Outcome {

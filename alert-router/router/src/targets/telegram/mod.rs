@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::Result;
-use gjallarhorn_engine::{Capabilities, Target};
+use gjallarhorn_engine::Target;
 use gjallarhorn_service::secret::SecretFile;
 
 use super::section::Named;
@@ -24,16 +24,7 @@ impl Named for Telegram {
     const KEY: &str = "telegram";
 
     fn target(&self) -> Target {
-        let can = Capabilities {
-            edit: true,
-            attach: true,
-            thread: false,
-            greylisting: false,
-        };
-        Target {
-            can,
-            ..Target::default()
-        }
+        Target::default()
     }
 
     fn mistake(&self) -> Option<&str> {
