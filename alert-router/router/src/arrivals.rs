@@ -253,6 +253,13 @@ impl Report {
         self.senders.iter().find(|sender| sender.name == name)
     }
 
+    /// The senders whose webhooks are refused, by name.
+    pub(crate) fn refusals(&self) -> impl Iterator<Item = (&str, Refused)> {
+        self.senders
+            .iter()
+            .filter_map(|sender| Some((sender.name.as_str(), sender.refused?)))
+    }
+
     /// The age of the last Watchdog alert. If the rules are expected from the default sender, only
     /// its own counts: that of another Prometheus, such as a cluster's, proves nothing about them.
     pub(crate) fn watchdog_age_seconds(&self, default_has_rules: bool) -> Option<u64> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use gjallarhorn_service::http::{Answer, HeaderValue, header};
+use gjallarhorn_service::http::{Answer, Head, HeaderValue, header};
 use gjallarhorn_service::secret::{Secret, SecretFile};
 use sha2::{Digest, Sha256};
 use subtle::{Choice, ConstantTimeEq};
@@ -57,6 +57,14 @@ impl Authentication {
             known |= given.ct_eq(&Sha256::digest(wanted));
         }
         known.into() && authorization.is_some()
+    }
+
+    /// Refuses a request without a valid token or password.
+    pub(crate) fn require(&self, head: &Head) -> Result<(), Answer> {
+        if self.allows(head.header("authorization")) {
+            return Ok(());
+        }
+        Err(unauthorized(self.wants_basic()))
     }
 
     /// An accepted `Authorization` header; `None` if no credentials are needed.

@@ -63,6 +63,18 @@ pub struct PartnerSight {
     pub answers: bool,
 }
 
+impl PartnerSight {
+    /// Whether the partner answers; `None` before it was asked.
+    pub(crate) fn is_up(&self) -> Option<bool> {
+        self.asked_at?;
+        Some(self.answers)
+    }
+
+    fn is_fresh(&self) -> bool {
+        self.asked_at.is_some_and(|at| at.elapsed() < FRESH)
+    }
+}
+
 /// What the pages show of the configuration. A reload can change it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SiteSettings {
@@ -166,10 +178,7 @@ impl Shared {
     #[must_use]
     pub fn next(&self, target: &TargetName, combine: bool) -> Next {
         let partner = self.partner();
-        let view = partner
-            .asked_at
-            .is_some_and(|at| at.elapsed() < FRESH)
-            .then_some(&partner.view);
+        let view = partner.is_fresh().then_some(&partner.view);
         self.engine()
             .next_beside(target, self.clock.now(), combine, view)
     }
@@ -184,8 +193,7 @@ impl Shared {
                 .in_flight()
                 .iter()
                 .any(|attempt| attempt.target == *target);
-        let must_ask_first =
-            engine.policy().is_pair() && partner.asked_at.is_none_or(|at| at.elapsed() >= FRESH);
+        let must_ask_first = engine.policy().is_pair() && !partner.is_fresh();
         let is_left_to_primary = engine.policy().is_standby() && partner.view.reaches(target);
         let is_stopped = engine
             .status(target, self.clock.now())

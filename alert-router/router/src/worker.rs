@@ -250,7 +250,7 @@ impl<T: Transport> Worker<T> {
         let started = Event::Started {
             notification: Box::new(notification.clone()),
         };
-        if self.events.submit(started, Vec::new()).await.is_err() {
+        if self.events.apply(started).await.is_err() {
             return;
         }
         let draft = self.shared.draft(notification);

@@ -176,11 +176,10 @@ impl Known {
             let series = query(api, &text)
                 .await
                 .map_err(|why| anyhow!("{}: {why}", api.url()))?;
-            let label = |labels: &Labels, name: &str| labels.get(name).cloned().unwrap_or_default();
             let pairs = series.iter().map(|one| {
                 (
-                    label(&one.metric, host_label),
-                    label(&one.metric, subject_label),
+                    one.label(host_label).to_owned(),
+                    one.label(subject_label).to_owned(),
                 )
             });
             self.0.insert(text.clone(), pairs.collect());

@@ -18,6 +18,13 @@ pub struct Series {
     pub value: (f64, String),
 }
 
+impl Series {
+    /// The value of a label. As in Prometheus, a missing one is empty.
+    pub(crate) fn label(&self, name: &str) -> &str {
+        self.metric.get(name).map_or("", String::as_str)
+    }
+}
+
 /// A series in the response to a range query.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Range {

@@ -37,15 +37,11 @@ pub fn end(report: &Report, name: &str) -> Option<String> {
 /// The senders that the pages name as refused, the usual one first.
 #[must_use]
 pub fn shown(report: &Report) -> Vec<(&str, Refused)> {
-    let refused = report
-        .senders
-        .iter()
-        .filter_map(|sender| Some((sender.name.as_str(), sender.refused?)));
     let is_shown = |(name, refused): &(&str, Refused)| {
         report.webhook_age_seconds().is_none()
             || (is_lasting(report, refused) && end(report, name).is_none())
     };
-    let mut shown: Vec<_> = refused.filter(is_shown).collect();
+    let mut shown: Vec<_> = report.refusals().filter(is_shown).collect();
     shown.sort_by_key(|(name, _)| *name != DEFAULT_SENDER);
     shown.truncate(3);
     shown

@@ -107,16 +107,7 @@ impl Config {
 
     /// The names of the targets outside the router, with their sections.
     pub fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {
-        let remote = self
-            .sections()
-            .into_iter()
-            .filter(|section| section.is_remote());
-        remote.flat_map(|section| {
-            section
-                .targets()
-                .into_iter()
-                .map(move |(name, _)| (name, section))
-        })
+        crate::targets::remote(self.sections())
     }
 
     fn servers(&self) -> impl Iterator<Item = &Access> {
@@ -129,18 +120,11 @@ impl Config {
     /// Every file with a secret.
     #[must_use]
     pub fn secret_files(&self) -> Vec<&SecretFile> {
-        let basic = self
-            .endpoint
-            .basic_auth
-            .iter()
-            .map(|basic| &basic.password_file);
         let targets = self.sections().into_iter().flat_map(Section::secret_files);
         let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
         let servers = self.servers().flat_map(Access::secret_files);
         self.endpoint
-            .bearer_token_files
-            .iter()
-            .chain(basic)
+            .secret_files()
             .chain(targets)
             .chain(heartbeat)
             .chain(servers)

@@ -26,7 +26,7 @@ pub struct QueuedEvent {
 /// The event of a body: a webhook, or bytes that cannot be parsed.
 #[must_use]
 pub fn event(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
-    crate::endpoint::event_of(source, delivery, body, limits).into()
+    crate::event_loop::event_of(source, delivery, body, limits).into()
 }
 
 /// The rows that must be on the disk before the event is applied.

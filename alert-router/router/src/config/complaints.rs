@@ -24,49 +24,37 @@ pub(crate) fn complaints(config: &Config, allow_unauthenticated: bool) -> Vec<Co
         config
             .partner
             .iter()
-            .flat_map(|partner| partner.errors(&config.listen))
-            .map(Complaint),
+            .flat_map(|partner| partner.errors(&config.listen)),
     );
     wrong.extend(
         config
             .sections()
             .into_iter()
-            .flat_map(|section| section.errors())
-            .map(Complaint),
+            .flat_map(|section| section.errors()),
     );
     let known: BTreeSet<&str> = target_names(config).collect();
-    wrong.extend(
-        config
-            .routes
-            .errors("routes", &known)
-            .into_iter()
-            .map(Complaint),
-    );
+    wrong.extend(config.routes.errors("routes", &known));
     if config.routes.drop && config.routes.routes.is_empty() {
-        say(
-            &mut wrong,
-            "routes: this drops every alert; write `routes: {routes: [{match: [alertname=NAME], drop: true}]}`",
+        wrong.push(
+            "routes: this drops every alert; write `routes: {routes: [{match: [alertname=NAME], drop: true}]}`".into(),
         );
     }
     if !config.routes.conditions.is_empty() {
-        say(
-            &mut wrong,
-            "routes: the root must match everything, so it cannot have `match`",
-        );
+        wrong.push("routes: the root must match everything, so it cannot have `match`".into());
     }
     for (index, rule) in config.inhibit_rules.iter().flatten().enumerate() {
         for (key, text) in rule.matchers() {
             if let Err(error) = Matcher::parse(text) {
-                say(&mut wrong, format!("inhibit_rules[{index}].{key}: {error}"));
+                wrong.push(format!("inhibit_rules[{index}].{key}: {error}"));
             }
         }
     }
     weekly_report(config, &mut wrong);
-    wrong
+    wrong.into_iter().map(Complaint).collect()
 }
 
 /// Only Discord and mail can show the report.
-fn weekly_report(config: &Config, wrong: &mut Vec<Complaint>) {
+fn weekly_report(config: &Config, wrong: &mut Vec<String>) {
     let recipients = config.mail.iter().flat_map(|mail| mail.to.keys());
     let known: Vec<&str> = config
         .discord
@@ -81,29 +69,24 @@ fn weekly_report(config: &Config, wrong: &mut Vec<Complaint>) {
     };
     for name in &config.weekly_report {
         if !known.contains(&name.as_str()) {
-            say(
-                wrong,
-                format!(
-                    "weekly_report: expected names of Discord or mail targets ({choice}): {name}"
-                ),
-            );
+            wrong.push(format!(
+                "weekly_report: expected names of Discord or mail targets ({choice}): {name}"
+            ));
         }
     }
 }
 
 /// The URLs are not repeated, because they may contain a password.
-fn servers(config: &Config, wrong: &mut Vec<Complaint>) {
+fn servers(config: &Config, wrong: &mut Vec<String>) {
     let is_bad = |url: &String| Request::new(Method::GET, url).is_err();
     if config.prometheus.iter().any(is_bad) {
-        say(
-            wrong,
-            "prometheus: expected a URL such as http://127.0.0.1:9090; a password belongs in `prometheus_access`",
+        wrong.push(
+            "prometheus: expected a URL such as http://127.0.0.1:9090; a password belongs in `prometheus_access`".into(),
         );
     }
     if config.alertmanagers.iter().any(is_bad) {
-        say(
-            wrong,
-            "alertmanagers: expected URLs such as http://127.0.0.1:9093; a password belongs in `alertmanager_access`",
+        wrong.push(
+            "alertmanagers: expected URLs such as http://127.0.0.1:9093; a password belongs in `alertmanager_access`".into(),
         );
     }
     for (key, access) in [
@@ -111,12 +94,9 @@ fn servers(config: &Config, wrong: &mut Vec<Complaint>) {
         ("alertmanager", &config.alertmanager_access),
     ] {
         if access.secret_files().count() > 1 {
-            say(
-                wrong,
-                format!(
-                    "{key}_access: a request has either basic_auth or bearer_token_file: both are set"
-                ),
-            );
+            wrong.push(format!(
+                "{key}_access: a request has either basic_auth or bearer_token_file: both are set"
+            ));
         }
     }
 }
@@ -130,55 +110,42 @@ fn target_names(config: &Config) -> impl Iterator<Item = &str> {
         .map(|(name, _)| name)
 }
 
-fn listen(config: &Config, allow_unauthenticated: bool, wrong: &mut Vec<Complaint>) {
+fn listen(config: &Config, allow_unauthenticated: bool, wrong: &mut Vec<String>) {
     if config.listen.is_empty() {
-        say(wrong, "listen: at least one address is needed");
+        wrong.push("listen: at least one address is needed".into());
     }
-    let open =
-        config.endpoint.bearer_token_files.is_empty() && config.endpoint.basic_auth.is_none();
+    let open = !config.endpoint.has_secret();
     for address in &config.listen {
         let Some((host, _)) = address.rsplit_once(':') else {
-            say(
-                wrong,
-                format!("listen: expected HOST:PORT or :PORT, such as 127.0.0.1:19193: {address}"),
-            );
+            wrong.push(format!(
+                "listen: expected HOST:PORT or :PORT, such as 127.0.0.1:19193: {address}"
+            ));
             continue;
         };
         if open && !allow_unauthenticated && !is_this_machine(host) {
-            say(
-                wrong,
-                format!(
-                    "listen: anyone who reaches this address could ring your phone: set endpoint.bearer_token_files or \
-                     endpoint.basic_auth, or start with --allow-unauthenticated: {address}"
-                ),
-            );
+            wrong.push(format!(
+                "listen: anyone who reaches this address could ring your phone: set endpoint.bearer_token_files or \
+                 endpoint.basic_auth, or start with --allow-unauthenticated: {address}"
+            ));
         }
     }
 }
 
-fn names(config: &Config, wrong: &mut Vec<Complaint>) {
+fn names(config: &Config, wrong: &mut Vec<String>) {
     let mut seen = BTreeSet::new();
     for name in target_names(config) {
         if !is_name(name) {
-            say(
-                wrong,
-                format!(
-                    "a target's name may contain letters, digits, `-` and `_`, at most 64: {name}"
-                ),
-            );
+            wrong.push(format!(
+                "a target's name may contain letters, digits, `-` and `_`, at most 64: {name}"
+            ));
         }
         if !seen.insert(name) {
-            say(wrong, format!("two targets have the same name: {name}"));
+            wrong.push(format!("two targets have the same name: {name}"));
         }
     }
     for name in config.senders.keys().filter(|name| !is_name(name)) {
-        say(
-            wrong,
-            format!("a sender's name may contain letters, digits, `-` and `_`, at most 64: {name}"),
-        );
+        wrong.push(format!(
+            "a sender's name may contain letters, digits, `-` and `_`, at most 64: {name}"
+        ));
     }
-}
-
-fn say(wrong: &mut Vec<Complaint>, words: impl Into<String>) {
-    wrong.push(Complaint(words.into()));
 }

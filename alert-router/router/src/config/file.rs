@@ -11,7 +11,8 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{
-    Access, Endpoint, Heartbeat, InhibitRule, Partner, Retention, RouteNode, Sender, Timing,
+    Access, Endpoint, Heartbeat, InhibitRule, Partner, PartnerRole, Retention, RouteNode, Sender,
+    Timing,
 };
 use crate::names::{is_this_machine, local_address};
 use crate::secrets::Credentials;
@@ -127,16 +128,7 @@ impl Default for Config {
 impl Config {
     /// The names of the targets outside the router, with their sections.
     pub(crate) fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {
-        let remote = self
-            .sections()
-            .into_iter()
-            .filter(|section| section.is_remote());
-        remote.flat_map(|section| {
-            section
-                .targets()
-                .into_iter()
-                .map(move |(name, _)| (name, section))
-        })
+        targets::remote(self.sections())
     }
 
     fn servers(&self) -> impl Iterator<Item = &Access> {
@@ -148,18 +140,11 @@ impl Config {
 
     /// Every file with a secret.
     pub(crate) fn secret_files(&self) -> Vec<&SecretFile> {
-        let basic = self
-            .endpoint
-            .basic_auth
-            .iter()
-            .map(|basic| &basic.password_file);
         let targets = self.sections().into_iter().flat_map(Section::secret_files);
         let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
         let servers = self.servers().flat_map(Access::secret_files);
         self.endpoint
-            .bearer_token_files
-            .iter()
-            .chain(basic)
+            .secret_files()
             .chain(targets)
             .chain(heartbeat)
             .chain(servers)
@@ -190,6 +175,13 @@ impl Config {
     pub(crate) fn secret_files_of(&self, target: &str) -> Vec<&SecretFile> {
         let section = self.remote_targets().find(|(name, _)| *name == target);
         section.map_or_else(Vec::new, |(_, section)| section.secret_files_of(target))
+    }
+
+    /// The other router of a pair. A witness has none.
+    pub(crate) fn pair(&self) -> Option<&Partner> {
+        self.partner
+            .as_ref()
+            .filter(|partner| partner.role != PartnerRole::Witness)
     }
 
     /// Whether the router listens for other machines.

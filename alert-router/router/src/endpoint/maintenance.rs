@@ -12,7 +12,6 @@ use serde::de::IntoDeserializer as _;
 use serde::de::value::{Error, StrDeserializer};
 
 use super::WebhookEndpoint;
-use crate::event_loop::Stored;
 pub use crate::names::is_host;
 use crate::pages::Controls;
 
@@ -24,9 +23,9 @@ const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m. `
 /// The HTTP route.
 #[must_use]
 pub fn guarded(controls: &Arc<Controls>) -> Route {
-    let (access, controls) = (controls.access.clone(), controls.clone());
-    Route::post(PATH, move |request| answer(controls.clone(), request.head))
-        .guard(move |head| access.command(head))
+    let guard = controls.access.guard();
+    let controls = controls.clone();
+    Route::post(PATH, move |request| answer(controls.clone(), request.head)).guard(guard)
 }
 
 /// Deprecated: use [`guarded`]. The route with the credentials of webhooks.
@@ -54,28 +53,21 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
         .map(|text| format!("Warning: {text}\n"))
         .unwrap_or_default();
     let until = controls.shared.clock.now().after(time);
-    let stored = controls
-        .events
-        .submit(
-            Event::Maintenance {
-                host: host.clone(),
-                until,
-            },
-            Vec::new(),
-        )
-        .await;
-    match stored {
-        Ok(Stored::OnDisk | Stored::InMemory) if time.is_zero() => {
+    let event = Event::Maintenance {
+        host: host.clone(),
+        until,
+    };
+    match controls.events.apply(event).await {
+        Ok(()) if time.is_zero() => {
             Answer::text(200, format!("The maintenance of {host} has ended.\n"))
         }
-        Ok(Stored::OnDisk | Stored::InMemory) => Answer::text(
+        Ok(()) => Answer::text(
             200,
             format!(
                 "No messages about {host} for {}. If something is wrong then, you get one message.\n{warning}",
                 head.query_decoded("time").unwrap_or_default()
             ),
         ),
-        Ok(Stored::Refused) => Answer::text(503, "the router cannot store this now, try again\n"),
         Err(error) => Answer::text(503, format!("{error}\n")),
     }
 }

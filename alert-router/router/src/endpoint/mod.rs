@@ -12,13 +12,13 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{DeliveryId, Limits, Timestamp, Webhook, parse};
+use gjallarhorn_engine::{DeliveryId, Limits, Timestamp, Webhook};
 use gjallarhorn_service::http::{Answer, Bytes, Head, HeaderValue, Request, Route, header};
 use serde_json::json;
 use tokio::time::Instant;
 
 use crate::auth::Authentication;
-use crate::event_loop::{EventSender, Stored, SubmitError};
+use crate::event_loop::{EventSender, Stored, SubmitError, event_of};
 use crate::names::is_name;
 use crate::shared::Shared;
 
@@ -61,7 +61,12 @@ impl WebhookEndpoint {
             .body_limit(bytes)
             .oversized(move |request| large.clone().too_large(&request))
             .body_deadline(BODY_TIMEOUT)
-            .guard(move |head| guard.authenticate(head).inspect_err(|_| guard.refuse(head)))
+            .guard(move |head| {
+                guard
+                    .authentication
+                    .require(head)
+                    .inspect_err(|_| guard.refuse(head))
+            })
     }
 
     /// The route that says what has arrived. The credentials are those of webhooks.
@@ -71,7 +76,7 @@ impl WebhookEndpoint {
         Route::get(SENDERS_PATH, move |_| {
             std::future::ready(Answer::json(200, json!(shared.arrived()).to_string()))
         })
-        .guard(move |head| guard.authenticate(head))
+        .guard(move |head| guard.authentication.require(head))
     }
 
     fn refuse(&self, head: &Head) {
@@ -87,13 +92,6 @@ impl WebhookEndpoint {
                 Instant::now(),
             );
         }
-    }
-
-    fn authenticate(&self, head: &Head) -> Result<(), Answer> {
-        if self.authentication.allows(head.header("authorization")) {
-            return Ok(());
-        }
-        Err(unauthorized(self.authentication.wants_basic()))
     }
 
     async fn receive(self: Arc<Self>, request: Request) -> Answer {
@@ -185,23 +183,6 @@ pub fn sender_of(path: &str) -> Option<String> {
     match path.strip_prefix(PATH)?.trim_matches('/') {
         "" => Some(DEFAULT_SENDER.to_owned()),
         name => is_name(name).then(|| name.to_owned()),
-    }
-}
-
-/// The event of a body: a webhook, or bytes that cannot be parsed.
-pub(crate) fn event_of(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
-    let (source, delivery) = (source.to_owned(), delivery.clone());
-    match parse(body, limits) {
-        Ok(webhook) => Event::Received {
-            source,
-            delivery,
-            webhook: Box::new(webhook),
-        },
-        Err(error) => Event::Unreadable {
-            source,
-            delivery,
-            reason: error.to_string(),
-        },
     }
 }
 

@@ -55,8 +55,8 @@ enum Step {
 struct Limit(BTreeMap<Option<String>, u64>);
 
 impl Limit {
-    fn allows(&mut self, key: Option<&String>, now: u64, every: u64) -> bool {
-        let key = key.cloned();
+    fn allows(&mut self, key: Option<&str>, now: u64, every: u64) -> bool {
+        let key = key.map(str::to_owned);
         let is_due = self
             .0
             .get(&key)
@@ -84,25 +84,21 @@ impl Watch {
             .iter()
             .filter_map(|alert| Some(Step::End(alert.clone(), end(report, &alert.sender)?)))
             .collect();
-        for (name, refused) in report
-            .senders
-            .iter()
-            .filter_map(|sender| Some((&sender.name, sender.refused?)))
-        {
+        for (name, refused) in report.refusals() {
             let key = is_known(name).then_some(name);
             if refused.age_seconds < LOG_EVERY
                 && self.logged.allows(key, report.running_seconds, LOG_EVERY)
             {
-                steps.push(Step::Log(name.clone(), refused));
+                steps.push(Step::Log(name.to_owned(), refused));
             }
-            let standing = open.iter().find(|alert| alert.sender == *name);
+            let standing = open.iter().find(|alert| alert.sender == name);
             let has_room = key.is_some()
                 || standing.is_some()
                 || open.iter().all(|alert| is_known(&alert.sender));
             let is_news = refused.age_seconds < CEASED && is_lasting(report, &refused);
             if is_news && has_room && self.told.allows(key, report.running_seconds, TELL_EVERY) {
                 let new = || Alert {
-                    sender: name.clone(),
+                    sender: name.to_owned(),
                     severity: severity(report, &refused),
                     since: now,
                 };

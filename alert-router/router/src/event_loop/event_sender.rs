@@ -2,9 +2,27 @@
 
 use bytes::Bytes;
 use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{DeliveryId, Limits, parse};
 use tokio::sync::{mpsc, oneshot};
 
 use crate::journal::Entry;
+
+/// The event of a body: a webhook, or bytes that cannot be parsed.
+pub(crate) fn event_of(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
+    let (source, delivery) = (source.to_owned(), delivery.clone());
+    match parse(body, limits) {
+        Ok(webhook) => Event::Received {
+            source,
+            delivery,
+            webhook: Box::new(webhook),
+        },
+        Err(error) => Event::Unreadable {
+            source,
+            delivery,
+            reason: error.to_string(),
+        },
+    }
+}
 
 /// An event in the queue, and who waits for it.
 #[derive(Debug)]
@@ -124,6 +142,12 @@ impl EventSender {
             .await
             .map_err(|_| SubmitError::ShuttingDown)?;
         stored.await.map_err(|_| SubmitError::ShuttingDown)
+    }
+
+    /// The same without further rows. Only webhooks can be [`Stored::Refused`], so success means
+    /// that the event was applied.
+    pub(crate) async fn apply(&self, event: Event) -> Result<(), SubmitError> {
+        self.submit(event, Vec::new()).await.map(drop)
     }
 
     /// Submits an event from a thread outside the event loop.

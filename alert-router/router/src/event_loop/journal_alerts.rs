@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{AlertKey, DeliveryId, Engine, Labels, Limits, Timestamp, parse};
+use gjallarhorn_engine::{AlertKey, DeliveryId, Engine, Labels, Limits, Timestamp};
 use serde_json::json;
 
-use super::event_sender::Queued;
+use super::event_sender::{Queued, event_of};
 use crate::journal::{JournalError, Loss};
 use crate::time::rfc3339;
 
@@ -131,23 +131,9 @@ fn alert(now: Timestamp, texts: &Texts) -> Queued {
     });
     let body =
         json!({ "version": "4", "groupKey": texts.alert, "status": "firing", "alerts": [alert] });
-    event(now, body.to_string().into())
-}
-
-fn event(now: Timestamp, raw: Bytes) -> Queued {
-    let (source, delivery) = (SOURCE.to_owned(), DeliveryId(format!("own-{}", now.0)));
-    let event = match parse(&raw, &Limits::default()) {
-        Ok(webhook) => Event::Received {
-            source,
-            delivery,
-            webhook: Box::new(webhook),
-        },
-        Err(error) => Event::Unreadable {
-            source,
-            delivery,
-            reason: error.to_string(),
-        },
-    };
+    let raw = Bytes::from(body.to_string());
+    let delivery = DeliveryId(format!("own-{}", now.0));
+    let event = event_of(SOURCE, &delivery, &raw, &Limits::default());
     Queued::with_bytes(event, raw)
 }
 

@@ -39,6 +39,7 @@ use event_sender::Queued;
 
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::events::QueuedEvent;
+pub(crate) use event_sender::event_of;
 pub use event_sender::{EventSender, Stored, SubmitError};
 
 /// The most events of one commit.

@@ -1,5 +1,6 @@
 //! Errors of the journal: a full disk, a read-only file system, damage.
 
+use std::io;
 use std::path::PathBuf;
 
 use rusqlite::ErrorCode;
@@ -62,6 +63,14 @@ impl JournalError {
             JournalError::Blocked => "blocked",
             JournalError::Taken(_) => "taken",
             JournalError::Other(_) => "other",
+        }
+    }
+
+    /// Why a file beside the journal cannot be written.
+    pub(super) fn of_file(error: io::Error) -> Self {
+        match error.kind() {
+            io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => JournalError::Full,
+            _ => JournalError::ReadOnly,
         }
     }
 }

@@ -5,7 +5,6 @@
 //! router compares the files in the directory with those it has written.
 
 use std::fs;
-use std::io;
 use std::os::unix::fs::{FileExt as _, MetadataExt as _};
 use std::path::{Path, PathBuf};
 
@@ -63,10 +62,7 @@ impl LossDetector {
             .to_owned();
         let lock = options
             .open(directory.join(LOCK))
-            .map_err(|error| match error.kind() {
-                io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => JournalError::Full,
-                _ => JournalError::ReadOnly,
-            })?;
+            .map_err(JournalError::of_file)?;
         match lock.try_lock() {
             Err(fs::TryLockError::WouldBlock) => Err(JournalError::Taken(directory.to_owned())),
             // Without support for locks a second router is not detected, but one must still work.

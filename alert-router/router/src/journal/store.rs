@@ -147,20 +147,16 @@ impl Store {
     /// Copies the journal to `journal.db.unreadable`. An older copy is replaced once the new one is
     /// complete.
     pub(super) fn keep_copy(&self) -> Result<(), JournalError> {
-        let failed = |error: io::Error| match error.kind() {
-            io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => JournalError::Full,
-            _ => JournalError::ReadOnly,
-        };
         // SQLite fills the empty draft, and syncs it.
         let draft = Draft::new(
             &self.path.with_extension("db.unreadable"),
             "",
             Access::Private,
         )
-        .map_err(failed)?;
+        .map_err(JournalError::of_file)?;
         self.connection
             .execute("VACUUM INTO ?", [draft.path().to_string_lossy()])?;
-        draft.commit().map(drop).map_err(failed)
+        draft.commit().map(drop).map_err(JournalError::of_file)
     }
 
     pub(super) fn transaction(&mut self) -> Result<Transaction<'_>, JournalError> {

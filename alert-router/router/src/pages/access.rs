@@ -20,7 +20,6 @@ use subtle::ConstantTimeEq as _;
 use super::signed::Key;
 use super::{field, redirect};
 use crate::auth::Authentication;
-use crate::auth::unauthorized;
 use crate::config::file::Config;
 use crate::shared::Shared;
 
@@ -66,9 +65,14 @@ impl Access {
                 401,
                 "this router has `login: true` and no token: run gjallarhorn-router as root on its machine, or give it a token\n",
             )),
-            _ if self.authentication.allows(head.header("authorization")) => Ok(()),
-            _ => Err(unauthorized(self.authentication.wants_basic())),
+            _ => self.authentication.require(head),
         }
+    }
+
+    /// [`Access::command`] as the guard of a route.
+    pub(crate) fn guard(self: &Arc<Self>) -> impl Fn(&Head) -> Result<(), Answer> + use<> {
+        let access = self.clone();
+        move |head| access.command(head)
     }
 
     /// Lets a browser see a page with a button that mutes alerts.
@@ -175,8 +179,7 @@ pub(crate) fn read_risks(config: &Config, web_config: Option<&Path>) -> Vec<Stri
 
 /// The same, if it is known whether the pages have users.
 pub(crate) fn risks(config: &Config, has_users: bool) -> Vec<String> {
-    let has_token =
-        !config.endpoint.bearer_token_files.is_empty() || config.endpoint.basic_auth.is_some();
+    let has_token = config.endpoint.has_secret();
     let pages = (config.is_reachable() && config.login.is_none() && !(has_users && has_token)).then_some(
         "Everybody who reaches this router can start a maintenance, silence or close an alert, and reload it. Write `login: true` into its \
          configuration (Helm: router.login=true) and reload it, or `login: false` if that is intended.",

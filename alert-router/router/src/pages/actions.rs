@@ -45,13 +45,6 @@ pub struct Actions {
     pub alertmanagers: Option<Alertmanagers>,
 }
 
-/// What a valid link asks for.
-struct Wish {
-    action: Action,
-    group: GroupId,
-    episode: u64,
-}
-
 impl Actions {
     /// The routes: GET shows the button, POST does it.
     #[must_use]
@@ -69,13 +62,13 @@ impl Actions {
 
     fn page(&self, request: &Request) -> Answer {
         match self.group(&request.head) {
-            Ok((wish, group)) => {
-                let label = if wish.action == Action::Close {
+            Ok((action, group)) => {
+                let label = if action == Action::Close {
                     close::BUTTON
                 } else {
-                    wish.action.label()
+                    action.label()
                 };
-                let effect = match wish.action {
+                let effect = match action {
                     Action::Close => &close::effect(&group),
                     Action::Acknowledge => {
                         "The message will show that somebody is on it. There are no reminders for a day."
@@ -86,7 +79,7 @@ impl Actions {
                 };
                 answer(
                     200,
-                    wish.action.label(),
+                    action.label(),
                     &Notice {
                         button: Some(label),
                         ..Notice::new(&group.line, effect)
@@ -98,16 +91,16 @@ impl Actions {
     }
 
     async fn run(self: Arc<Self>, request: Request) -> Answer {
-        let (wish, group) = match self.group(&request.head) {
+        let (action, group) = match self.group(&request.head) {
             Ok(found) => found,
             Err(answer) => return answer,
         };
-        match wish.action {
+        match action {
             Action::Acknowledge if group.acknowledged => {
                 answer(200, "Noted", &Notice::new("Somebody is on it already", ""))
             }
             Action::Acknowledge => {
-                let event = Event::Acknowledged { group: wish.group };
+                let event = Event::Acknowledged { group: group.id };
                 self.submit(
                     event,
                     answer(
@@ -121,7 +114,7 @@ impl Actions {
             Action::Silence => self.silence(&group).await,
             Action::Close => {
                 self.submit(
-                    Event::Removed { group: wish.group },
+                    Event::Removed { group: group.id },
                     answer(200, "Closed", &Notice::new("Closed as removed", "")),
                 )
                 .await
@@ -161,15 +154,15 @@ impl Actions {
     }
 
     async fn submit(&self, event: Event, done: Answer) -> Answer {
-        match self.events.submit(event, Vec::new()).await {
-            Ok(_) => done,
+        match self.events.apply(event).await {
+            Ok(()) => done,
             Err(error) => answer(503, "Not noted", &Notice::new(&error.to_string(), "")),
         }
     }
 
     /// The group of a valid link, if it still fires; otherwise a page that says why nothing can be
     /// done.
-    fn group(&self, head: &Head) -> Result<(Wish, FiringGroup), Answer> {
+    fn group(&self, head: &Head) -> Result<(Action, FiringGroup), Answer> {
         if head.path() == EXAMPLE {
             let text = &Notice::new(
                 "This button works only in the message",
@@ -177,7 +170,7 @@ impl Actions {
             );
             return Err(answer(403, "Only an example", text));
         }
-        let Some(wish) = self.parse(head.path()) else {
+        let Some((action, id, episode)) = self.parse(head.path()) else {
             let text = &Notice::new(
                 "This link is not valid any more",
                 "Use the link in a newer message.",
@@ -187,7 +180,7 @@ impl Actions {
         let groups = self.shared.engine().firing_groups();
         let group = groups
             .into_iter()
-            .find(|group| group.id == wish.group && group.episode == wish.episode);
+            .find(|group| group.id == id && group.episode == episode);
         let over = || {
             answer(
                 200,
@@ -199,14 +192,14 @@ impl Actions {
             )
         };
         let group = group.ok_or_else(over)?;
-        if wish.action == Action::Close && group.unknown_alerts == 0 {
+        if action == Action::Close && group.unknown_alerts == 0 {
             return Err(answer(409, "Nothing to close", &close::nothing()));
         }
-        Ok((wish, group))
+        Ok((action, group))
     }
 
     /// What a path asks for: `/act/ACTION/GROUP/EPISODE/…`.
-    fn parse(&self, path: &str) -> Option<Wish> {
+    fn parse(&self, path: &str) -> Option<(Action, GroupId, u64)> {
         let parts = self
             .key
             .parts(path.strip_prefix(PATH)?, self.shared.clock.now())?;
@@ -216,11 +209,7 @@ impl Actions {
         let action = Action::WITH_CLOSE
             .into_iter()
             .find(|known| known.word() == action)?;
-        Some(Wish {
-            action,
-            group: GroupId(group.to_owned()),
-            episode: episode.parse().ok()?,
-        })
+        Some((action, GroupId(group.to_owned()), episode.parse().ok()?))
     }
 }
 

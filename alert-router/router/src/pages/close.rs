@@ -12,7 +12,7 @@ use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use super::notice::Notice;
 use super::problems::without_mark;
 use super::{Controls, back_to_wall, redirect, signed};
-use crate::event_loop::Stored;
+use crate::event_loop::SubmitError;
 
 /// The path of the page.
 pub const PATH: &str = "/close";
@@ -27,12 +27,7 @@ const MAX_LISTED: usize = 50;
 /// The routes.
 #[must_use]
 pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
-    let (shown, posted, asked, access) = (
-        controls.clone(),
-        controls.clone(),
-        controls.clone(),
-        controls.access.clone(),
-    );
+    let (shown, posted, asked) = (controls.clone(), controls.clone(), controls.clone());
     [
         Route::get(PATH, move |request| {
             std::future::ready(show(&shown, &request.head))
@@ -42,7 +37,7 @@ pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
         Route::post(API_PATH, move |request| {
             command(asked.clone(), request.head)
         })
-        .guard(move |head| access.command(head)),
+        .guard(controls.access.guard()),
     ]
 }
 
@@ -131,25 +126,13 @@ async fn press(controls: Arc<Controls>, request: Request) -> Answer {
         } else {
             "/"
         }),
-        Err(reason) => answer(503, &Notice::new(&reason, ""), head),
+        Err(error) => answer(503, &Notice::new(&error.to_string(), ""), head),
     }
 }
 
-async fn close(controls: &Controls, group: &FiringGroup) -> Result<(), String> {
-    match controls
-        .events
-        .submit(
-            Event::Removed {
-                group: group.id.clone(),
-            },
-            Vec::new(),
-        )
-        .await
-    {
-        Ok(Stored::OnDisk | Stored::InMemory) => Ok(()),
-        Ok(Stored::Refused) => Err("the router cannot store this now, try again".into()),
-        Err(error) => Err(error.to_string()),
-    }
+async fn close(controls: &Controls, group: &FiringGroup) -> Result<(), SubmitError> {
+    let group = group.id.clone();
+    controls.events.apply(Event::Removed { group }).await
 }
 
 async fn command(controls: Arc<Controls>, head: Head) -> Answer {

@@ -78,7 +78,7 @@ impl Login {
             access: access.clone(),
             code: Mutex::default(),
         });
-        let (posted, asked, guard) = (shown.clone(), shown.clone(), access.clone());
+        let (posted, asked) = (shown.clone(), shown.clone());
         [
             Route::get(PATH, move |request| {
                 std::future::ready(shown.show(&request.head))
@@ -89,7 +89,7 @@ impl Login {
             })
             .and_below(),
             Route::post(CODE_PATH, move |_| std::future::ready(asked.new_code()))
-                .guard(move |head| guard.command(head)),
+                .guard(access.guard()),
         ]
     }
 

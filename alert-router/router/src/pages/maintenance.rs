@@ -70,11 +70,11 @@ async fn run(controls: Arc<Controls>, request: Request) -> Answer {
         .after(Duration::from_secs(minutes * 60));
     match controls
         .events
-        .submit(Event::Maintenance { host, until }, Vec::new())
+        .apply(Event::Maintenance { host, until })
         .await
     {
         // The page that follows shows it.
-        Ok(_) => redirect(if back_to_wall(head).is_some() {
+        Ok(()) => redirect(if back_to_wall(head).is_some() {
             "/wall"
         } else {
             PATH

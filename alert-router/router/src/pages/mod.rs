@@ -112,8 +112,13 @@ fn back_to_wall(head: &Head) -> Option<&'static str> {
 pub fn answer(page: String) -> Answer {
     const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-src 'self'; base-uri 'none'; \
                           form-action 'none'; frame-ancestors 'none'";
-    Answer::html(200, page).with(
+    with_policy(200, page, POLICY)
+}
+
+/// A page with its Content-Security-Policy.
+fn with_policy(status: u16, html: String, policy: &'static str) -> Answer {
+    Answer::html(status, html).with(
         header::CONTENT_SECURITY_POLICY,
-        HeaderValue::from_static(POLICY),
+        HeaderValue::from_static(policy),
     )
 }

@@ -52,9 +52,9 @@ pub(crate) struct Entry {
 }
 
 impl Listing {
-    /// The alerts that fire, and are in no message.
-    pub(crate) fn unsent(&self) -> impl Iterator<Item = &Entry> {
-        self.entries.iter().filter(|entry| entry.unsent.is_some())
+    /// The severities of the alerts that fire, and are in no message.
+    pub(crate) fn unsent(&self) -> impl Iterator<Item = Severity> {
+        self.entries.iter().filter_map(|entry| entry.unsent)
     }
 }
 

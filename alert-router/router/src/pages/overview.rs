@@ -70,11 +70,10 @@ pub(crate) struct Open {
 }
 
 pub(crate) fn route(controls: &Arc<Controls>, mutes: &Arc<Mutes>) -> Route {
-    let access = controls.access.clone();
+    let guard = controls.access.guard();
     let controls = controls.clone();
     let mutes = mutes.clone();
-    Route::get(PATH, move |_| answer(controls.clone(), mutes.clone()))
-        .guard(move |head| access.command(head))
+    Route::get(PATH, move |_| answer(controls.clone(), mutes.clone())).guard(guard)
 }
 
 async fn answer(controls: Arc<Controls>, mutes: Arc<Mutes>) -> Answer {
@@ -111,7 +110,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     };
     let open = |group: FiringGroup| Open {
         id: group.id.0,
-        severity: format!("{:?}", group.severity).to_lowercase(),
+        severity: group.severity.as_str().to_owned(),
         host: group.host,
         line: group.line,
         age_seconds: now.since(group.since).as_secs(),
@@ -145,7 +144,7 @@ async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
         .map_err(|why| format!("Prometheus cannot be reached ({why})."))?;
     let mut hosts: Vec<Host> = all
         .iter()
-        .filter(|one| label(one, "__name__") == "up")
+        .filter(|one| one.label("__name__") == "up")
         .map(|up| host(up, &all))
         .collect();
     hosts.sort();
@@ -157,15 +156,15 @@ async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
 }
 
 fn host(up: &Series, all: &[Series]) -> Host {
-    let (name, job) = (label(up, "instance"), label(up, "job"));
+    let (name, job) = (up.label("instance"), up.label("job"));
     let values = |metric: &str, of: &str| -> Vec<String> {
         let is_meant = |one: &&Series| {
-            ["__name__", "instance", "job"].map(|key| label(one, key)) == [metric, name, job]
+            ["__name__", "instance", "job"].map(|key| one.label(key)) == [metric, name, job]
         };
         all.iter()
             .filter(is_meant)
             .filter(|one| one.value.1 == "1")
-            .map(|one| label(one, of).to_owned())
+            .map(|one| one.label(of).to_owned())
             .collect()
     };
     let (version, mut roles) = (
@@ -180,8 +179,4 @@ fn host(up: &Series, all: &[Series]) -> Host {
         version,
         roles,
     }
-}
-
-fn label<'a>(series: &'a Series, name: &str) -> &'a str {
-    series.metric.get(name).map_or("", String::as_str)
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::api::prometheus::Series;
 use crate::names::without_port;
+use crate::text::first_names;
 
 /// A monthly scrub fits into 35 days.
 pub(crate) const QUERY: &str = "backup_data_read_back_timestamp_seconds > bool time() - 35 * 86400";
@@ -43,11 +44,10 @@ impl Share {
 
     /// `not home/photos, tank/vms and 1 more`, with at most so many names.
     pub(crate) fn others(&self, most: usize) -> Option<String> {
-        let (named, rest) = self.unread.split_at(most.min(self.unread.len()));
-        match (named.join(", "), rest.len()) {
-            _ if named.is_empty() => None,
-            (names, 0) => Some(format!("not {names}")),
-            (names, more) => Some(format!("not {names} and {more} more")),
+        if self.unread.is_empty() {
+            return None;
         }
+        let names = first_names(self.unread.iter().cloned(), most);
+        Some(format!("not {names}"))
     }
 }

@@ -8,7 +8,7 @@ use std::path::Path;
 use anyhow::{Context as _, Result};
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::bounded;
-use gjallarhorn_service::http::{Answer, HeaderValue, header};
+use gjallarhorn_service::http::Answer;
 use gjallarhorn_service::whole_file::{self, Access};
 use ring::hmac::{self, HMAC_SHA256};
 use ring::rand::{SecureRandom as _, SystemRandom};
@@ -75,10 +75,7 @@ impl Key {
 #[must_use]
 pub fn answer(status: u16, title: &str, here: &str, refresh: Option<&str>, body: &str) -> Answer {
     const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-    Answer::html(status, frame(title, here, refresh, body)).with(
-        header::CONTENT_SECURITY_POLICY,
-        HeaderValue::from_static(POLICY),
-    )
+    super::with_policy(status, frame(title, here, refresh, body), POLICY)
 }
 
 #[cfg(test)]

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use gjallarhorn_engine::PartnerReport;
-use gjallarhorn_service::http::{Answer, Head, Route};
+use gjallarhorn_service::http::{Answer, Route};
 use serde::{Deserialize, Serialize};
 
-use crate::auth::{Authentication, unauthorized};
+use crate::auth::Authentication;
 use crate::shared::Shared;
 
 /// The path.
@@ -29,16 +29,10 @@ pub struct Body {
 pub fn route(shared: &Arc<Shared>, authentication: &Authentication) -> Route {
     let (shared, authentication, started) =
         (shared.clone(), authentication.clone(), shared.clock.now().0);
-    let guard = move |head: &Head| match authentication.allows(head.header("authorization")) {
-        true => Ok(()),
-        false => Err(unauthorized(authentication.wants_basic())),
-    };
     Route::get(PATH, move |request| {
         let version = format!("{started}-{}", shared.changes());
         let is_new = request.head.query("known") != Some(&version);
-        let sees_partner = Some(shared.partner())
-            .filter(|sight| sight.asked_at.is_some())
-            .map(|sight| sight.answers);
+        let sees_partner = shared.partner().is_up();
         let report = shared.engine().report(shared.clock.now(), is_new);
         let body = serde_json::to_vec(&Body {
             version,
@@ -48,5 +42,5 @@ pub fn route(shared: &Arc<Shared>, authentication: &Authentication) -> Route {
         .unwrap_or_default();
         std::future::ready(Answer::json(200, body))
     })
-    .guard(guard)
+    .guard(move |head| authentication.require(head))
 }

@@ -105,7 +105,7 @@ impl Watch {
         let learned = self.learned();
         let streak = self.count(failure.as_deref());
         for event in learned.into_iter().chain(self.verdict(streak, failure)) {
-            let _ = self.events.submit(event, Vec::new()).await;
+            let _ = self.events.apply(event).await;
         }
         // Only now, so that nothing is sent about a host of whose maintenance this router has just
         // learned.

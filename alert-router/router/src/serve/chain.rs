@@ -53,7 +53,7 @@ pub(super) fn start(
                     .event_for_probe(DEFAULT_SENDER, found, has_other)
             });
             if let Some(event) = event {
-                let _ = events.submit(event, Vec::new()).await;
+                let _ = events.apply(event).await;
             }
             if alertmanagers.is_none() {
                 return;

@@ -132,7 +132,7 @@ async fn correct(endpoint: &WebhookEndpoint, sender: &str, differences: Differen
             .map(|(group, suppression)| Event::Suppressed { group, suppression }),
     );
     for event in events {
-        let _ = endpoint.events.submit(event, Vec::new()).await;
+        let _ = endpoint.events.apply(event).await;
     }
     for webhook in unsent {
         info!(group = %webhook["groupLabels"], "Alertmanager has alerts that it never sent");

@@ -31,9 +31,7 @@ pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
         [],
         shared.engine().unknown_alerts(),
     );
-    let answers = Some(shared.partner())
-        .filter(|partner| partner.asked_at.is_some())
-        .map(|partner| partner.answers);
+    let answers = shared.partner().is_up();
     page.push_some(&families::PARTNER_UP, [], answers);
     for (name, status) in targets(shared) {
         target(shared, &mut page, &name, &status);

@@ -190,12 +190,12 @@ impl Core {
         }
         self.shared.engine().set_policy(settings.policy.clone());
         let configured = self.shared.engine().event_for_policy();
-        self.events.submit(configured, Vec::new()).await?;
+        self.events.apply(configured).await?;
         // The old workers were stopped before these were answered.
         let in_flight = self.shared.engine().in_flight();
         for attempt in in_flight {
             let interrupted = Event::Interrupted { attempt };
-            self.events.submit(interrupted, Vec::new()).await?;
+            self.events.apply(interrupted).await?;
         }
         Ok(())
     }

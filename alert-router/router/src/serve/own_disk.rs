@@ -80,7 +80,7 @@ pub(super) async fn watch(folder: PathBuf, shared: Arc<Shared>, events: EventSen
         if fault.is_some() || is_healthy {
             let event = shared.engine().event_for_fault(Part::Disk, fault);
             if let Some(event) = event {
-                let _ = events.submit(event, Vec::new()).await;
+                let _ = events.apply(event).await;
             }
         }
         if has_answered {

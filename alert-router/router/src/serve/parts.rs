@@ -169,7 +169,7 @@ async fn configure(settings: &Settings, shared: &Shared, events: &EventSender) -
         .engine()
         .event_for_fault(Part::Configuration, settings.fault.clone());
     for event in reactions.into_iter().chain(fault) {
-        events.submit(event, Vec::new()).await?;
+        events.apply(event).await?;
     }
 
     let url = config.external_url.as_deref().map(url::Url::parse);
@@ -261,8 +261,7 @@ fn with_controls(mut site: Site, alerts: AlertPages, mutes: &Arc<Mutes>) -> Site
         routes.extend(pages::maintenance::routes(controls));
     }
     if access.needs_login {
-        let access = access.clone();
-        site = site.reload_guard(move |head| access.command(head));
+        site = site.reload_guard(access.guard());
     }
     routes.into_iter().fold(site, Site::route)
 }

@@ -152,10 +152,7 @@ impl Reader {
         self.tried_at = Some(Instant::now());
         if self.webhook.exists().await {
             let target = self.target.clone();
-            let _ = self
-                .events
-                .submit(Event::Resumed { target }, Vec::new())
-                .await;
+            let _ = self.events.apply(Event::Resumed { target }).await;
         }
     }
 
@@ -207,9 +204,7 @@ impl Reader {
     }
 
     async fn submit(&self, change: ReactionChange) -> Result<()> {
-        self.events
-            .submit(Event::Reacted { change }, Vec::new())
-            .await?;
+        self.events.apply(Event::Reacted { change }).await?;
         Ok(())
     }
 }

@@ -141,7 +141,7 @@ pub fn watch_secrets(
                 .into_iter()
                 .filter(|(_, status)| status.stopped)
             {
-                let _ = events.submit(Event::Resumed { target }, Vec::new()).await;
+                let _ = events.apply(Event::Resumed { target }).await;
             }
         }
     });

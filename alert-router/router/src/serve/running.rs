@@ -32,10 +32,9 @@ impl Running {
 
     pub(super) fn route(&self, access: &Arc<Access>) -> Route {
         let body = serde_json::to_string(self).unwrap_or_default();
-        let access = access.clone();
         Route::get(PATH, move |_| {
             std::future::ready(Answer::json(200, body.clone()))
         })
-        .guard(move |head| access.command(head))
+        .guard(access.guard())
     }
 }

@@ -34,7 +34,7 @@ pub(super) async fn start(
 ) {
     let event = shared.engine().event_for_prometheus(prometheus.is_some());
     if let Some(event) = event {
-        let _ = events.submit(event, Vec::new()).await;
+        let _ = events.apply(event).await;
     }
     tasks.spawn(async move {
         if let Some(prometheus) = Option::as_ref(&prometheus) {
@@ -54,7 +54,7 @@ async fn keep_asking(server: &Api, shared: &Shared, events: &EventSender) {
             && (due <= Instant::now() || questions.iter().any(|question| question.last.is_none()))
         {
             if let Some(event) = Engine::event_for_scrapes(&answer(server, questions).await) {
-                let _ = events.submit(event, Vec::new()).await;
+                let _ = events.apply(event).await;
             }
             due = Instant::now() + INTERVAL;
         }

@@ -47,13 +47,7 @@ impl Reporter {
     /// Runs until it is aborted.
     pub(super) async fn run(self) {
         let (shared, started) = (&self.controls.shared, Instant::now());
-        let has_watchdog = || {
-            shared
-                .arrived()
-                .senders
-                .iter()
-                .any(|sender| sender.watchdog_age_seconds.is_some())
-        };
+        let has_watchdog = || shared.arrived().watchdog_age_seconds(false).is_some();
         while started.elapsed() < WAIT && !has_watchdog() {
             sleep(LOOK).await;
         }
@@ -86,15 +80,11 @@ impl Reporter {
             }
             self.send(target).await?;
         }
-        events
-            .submit(
-                Event::WeeklyReportSent {
-                    target: target.clone(),
-                    day,
-                },
-                Vec::new(),
-            )
-            .await?;
+        let sent = Event::WeeklyReportSent {
+            target: target.clone(),
+            day,
+        };
+        events.apply(sent).await?;
         info!(target_name = %target, by_partner, "weekly report sent");
         Ok(())
     }

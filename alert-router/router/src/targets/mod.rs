@@ -12,7 +12,7 @@ mod section;
 pub mod setup;
 
 pub use section::{BoxFuture, Section, TestMessage};
-pub(crate) use section::{Gone, delivered, stop_if_gone};
+pub(crate) use section::{Gone, delivered, remote, stop_if_gone};
 
 pub mod discord;
 pub mod mail;

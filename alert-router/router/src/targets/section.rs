@@ -212,6 +212,19 @@ impl<T: Named> Section for BTreeMap<String, T> {
     }
 }
 
+/// The names of the targets outside the router, with their sections.
+pub(crate) fn remote<'a>(
+    sections: impl IntoIterator<Item = &'a dyn Section>,
+) -> impl Iterator<Item = (&'a str, &'a dyn Section)> {
+    let remote = sections.into_iter().filter(|section| section.is_remote());
+    remote.flat_map(|section| {
+        section
+            .targets()
+            .into_iter()
+            .map(move |(name, _)| (name, section))
+    })
+}
+
 /// The result of a message that is no notification.
 pub(crate) fn delivered(outcome: Outcome) -> Result<()> {
     match outcome {
@@ -237,6 +250,6 @@ pub(crate) async fn stop_if_gone(events: &EventSender, target: &TargetName, erro
             target: target.clone(),
             reason: reason.clone(),
         };
-        let _ = events.submit(gone, Vec::new()).await;
+        let _ = events.apply(gone).await;
     }
 }

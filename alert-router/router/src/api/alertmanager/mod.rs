@@ -16,8 +16,8 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::{Api, Asked};
+use crate::config::Access;
 use crate::config::file::Config;
-use crate::config::{Access, PartnerRole};
 use crate::secrets::Credentials;
 pub(crate) use answer::{Alert, Receiver, Status};
 pub use answer::{Answer, Group, Silence};
@@ -67,10 +67,7 @@ impl Alertmanagers {
         config: &Config,
         credentials: &Credentials,
     ) -> Result<Option<Alertmanagers>> {
-        let one_is_enough = config
-            .partner
-            .as_ref()
-            .is_some_and(|partner| partner.role != PartnerRole::Witness);
+        let one_is_enough = config.pair().is_some();
         let all = Alertmanagers::with_access(
             &config.alertmanagers,
             &config.alertmanager_access,

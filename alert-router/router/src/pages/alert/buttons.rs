@@ -8,7 +8,6 @@ use gjallarhorn_engine::{GroupId, ReactionChange, Suppression};
 
 use super::find::Found;
 use crate::api::alertmanager::Alertmanagers;
-use crate::event_loop::Stored;
 use crate::pages::{Controls, silences};
 
 /// The silences to choose from: the value of the button, its label, and the hours.
@@ -18,25 +17,15 @@ pub(super) const SILENCES: [(&str, &str, u64); 3] = [
     ("1w", "1 week", 7 * 24),
 ];
 
-/// A button that was pressed.
-pub(super) struct Pressed<'a> {
-    /// Its value.
-    pub(super) button: &'a str,
-    /// The digest of the alerts that fired when its page was made.
-    pub(super) seen: &'a str,
-    pub(super) group: GroupId,
-}
-
-/// Does what a button says. The error is a sentence for the person.
+/// Does what the button with this value says. `seen` is the digest of the alerts that fired when
+/// its page was made. The error is a sentence for the person.
 pub(super) async fn press(
     controls: &Controls,
     alertmanagers: Option<&Alertmanagers>,
     found: &Found,
-    Pressed {
-        button,
-        seen,
-        group,
-    }: Pressed<'_>,
+    group: GroupId,
+    button: &str,
+    seen: &str,
 ) -> Result<()> {
     ensure!(
         !found.is_own() || ["ack", "unack", "unsilence"].contains(&button),
@@ -53,7 +42,7 @@ pub(super) async fn press(
                 let unmuted = Event::Reacted {
                     change: ReactionChange::Unmuted(group.clone()),
                 };
-                controls.events.submit(unmuted, Vec::new()).await?;
+                controls.events.apply(unmuted).await?;
                 // A reaction needs no Alertmanager.
                 if alertmanagers.is_none() || found.is_own() {
                     return Ok(());
@@ -106,8 +95,5 @@ pub(super) async fn press(
             }
         }
     };
-    match controls.events.submit(event, Vec::new()).await? {
-        Stored::OnDisk | Stored::InMemory => Ok(()),
-        Stored::Refused => bail!("The router cannot store this now. Try again"),
-    }
+    Ok(controls.events.apply(event).await?)
 }

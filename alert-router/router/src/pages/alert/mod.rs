@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_engine::{ActionLinks, Timestamp};
-use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, Route, header};
+use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::access::LOGIN_PATH;
 use super::notice::Notice;
@@ -27,7 +27,6 @@ use crate::frame::{ACTIONS_PATH, frame};
 use crate::graph::{Graphs, charts};
 use crate::ledger::reader::LedgerReader;
 use crate::secrets::Secrets;
-use buttons::Pressed;
 use find::{Address, Found};
 use view::{Page, Rights};
 
@@ -108,16 +107,13 @@ impl AlertPages {
                 .await;
         }
         let [button, seen] = ["do", "seen"].map(|name| field(&request, name).unwrap_or_default());
-        let pressed = Pressed {
-            button: &button,
-            seen: &seen,
-            group: visit.address.group.clone(),
-        };
         match buttons::press(
             &self.controls,
             self.alertmanagers.as_ref(),
             &visit.found,
-            pressed,
+            visit.address.group.clone(),
+            &button,
+            &seen,
         )
         .await
         {
@@ -222,10 +218,7 @@ impl AlertPages {
             back_to_wall(head),
             &page.to_string(),
         ));
-        Answer::html(status, html).with(
-            header::CONTENT_SECURITY_POLICY,
-            HeaderValue::from_static(POLICY),
-        )
+        super::with_policy(status, html, POLICY)
     }
 
     /// The end of our silences. The engine does not know them after the episode has ended, or

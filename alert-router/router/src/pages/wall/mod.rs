@@ -20,7 +20,7 @@ use std::sync::{Arc, LazyLock};
 use askama::Template;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use gjallarhorn_service::http::{Answer, HeaderValue, Route, header};
+use gjallarhorn_service::http::Route;
 use sha2::{Digest, Sha256};
 
 use super::muted::Mutes;
@@ -86,21 +86,14 @@ pub(crate) fn route_with(
             };
             let ((numbers, details), muted) = tokio::join!(numbers, mutes.list());
             let part = secrets.scrub(&view::render_with(look(&shared, numbers), details, &muted));
-            answer(if request.head.query("part").is_some() {
+            let html = if request.head.query("part").is_some() {
                 part
             } else {
                 Page { part: &part }.to_string()
-            })
+            };
+            super::with_policy(200, html, &POLICY)
         }
     })
-}
-
-fn answer(html: String) -> Answer {
-    match HeaderValue::from_str(&POLICY) {
-        Ok(policy) => Answer::html(200, html).with(header::CONTENT_SECURITY_POLICY, policy),
-        // The server's own policy then forbids all scripts.
-        Err(_) => Answer::html(200, html),
-    }
 }
 
 fn look(shared: &Shared, numbers: Numbers) -> View {

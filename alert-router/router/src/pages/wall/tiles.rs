@@ -63,16 +63,13 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
         .map_or(&[][..], Vec::as_slice);
     // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our
     // rules.
-    let has = |alert: &Series, label: &str, value: &str| {
-        alert.metric.get(label).is_some_and(|found| found == value)
-    };
     let watchdog = || {
-        alerts
-            .iter()
-            .filter(|alert| has(alert, "alertname", "Watchdog") && has(alert, "severity", "info"))
+        alerts.iter().filter(|alert| {
+            alert.label("alertname") == "Watchdog" && alert.label("severity") == "info"
+        })
     };
-    let has_rules = watchdog().any(|alert| has(alert, "alertstate", "firing"))
-        && watchdog().any(|alert| has(alert, "alert_state", "fault"));
+    let has_rules = watchdog().any(|alert| alert.label("alertstate") == "firing")
+        && watchdog().any(|alert| alert.label("alert_state") == "fault");
     let basics = details(responses).basics;
     for tile in tiles.values_mut() {
         let best = if has_rules && !basics.lacks_a_number(tile) {

@@ -71,8 +71,7 @@ pub(super) fn render_with(mut view: View, details: Details, muted: &Listing) -> 
         .map(|tile| reasons::of(tile, &groups))
         .collect();
     let problems = problems(groups);
-    let unsent = muted.entries.iter().filter_map(|entry| entry.unsent);
-    let (state, title) = title(&view, &problems, &Vec::from_iter(unsent));
+    let (state, title) = title(&view, &problems, &Vec::from_iter(muted.unsent()));
     let without_card = muted.entries.iter().filter(|entry| !entry.is_open);
     Part {
         view,

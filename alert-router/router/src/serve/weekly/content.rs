@@ -49,7 +49,7 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
     if !mutes.asks_alertmanager() {
         in_prometheus = unsent(shared, &numbers.firing);
     }
-    let mut unsent: Vec<Severity> = muted.entries.iter().filter_map(|one| one.unsent).collect();
+    let mut unsent: Vec<Severity> = muted.unsent().collect();
     unsent.extend(in_prometheus.iter().map(|_| Severity::Warning));
     let unwatched = shared.engine().unwatched(Timestamp(now.0 - WEEK_MS), now);
 
