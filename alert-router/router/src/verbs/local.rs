@@ -53,11 +53,10 @@ pub(crate) async fn answer(
     method: Method,
     path: &str,
 ) -> Result<String> {
-    let endpoint = &config.endpoint;
     let (status, answer) = request(web_config, config, method, path).await?;
     match status {
         200 => Ok(answer),
-        401 if endpoint.bearer_token_files.is_empty() && endpoint.basic_auth.is_none() => {
+        401 if !config.endpoint.has_secret() => {
             bail!(
                 "the running router refuses this; run it with sudo, and with the router's configuration"
             )
@@ -76,15 +75,7 @@ pub(super) async fn request(
     path: &str,
 ) -> Result<(u16, String)> {
     let endpoint = &config.endpoint;
-    let password = endpoint.basic_auth.iter().map(|basic| &basic.password_file);
-    let credentials = Credentials::read(
-        &endpoint
-            .bearer_token_files
-            .iter()
-            .chain(password)
-            .collect::<Vec<_>>(),
-        &[],
-    )?;
+    let credentials = Credentials::read(&Vec::from_iter(endpoint.secret_files()), &[])?;
     let (client, url) = client(web_config, config)?;
     let mut request = Request::new(method, &format!("{url}{path}"))
         .context("this cannot be sent to the router")?;

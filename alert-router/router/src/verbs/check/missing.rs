@@ -92,11 +92,7 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
         || "give it the user and the password of `endpoint.basic_auth`".to_owned(),
         |file| format!("copy {file} into the file that its `credentials_file` names"),
     );
-    let refused = report
-        .senders
-        .iter()
-        .filter_map(|sender| Some((&sender.name, sender.refused?)));
-    let finding = |(name, refused): (&String, Refused)| {
+    let finding = |(name, refused): (&str, Refused)| {
         let what = format!(
             "the router refuses the token of the sender `{}` at {}: {} webhooks, the last {} ago",
             shown(name),
@@ -106,7 +102,8 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
         );
         Finding::of_setup(&what, "", &format!("If that is Alertmanager, {change}"), "")
     };
-    refused
+    report
+        .refusals()
         .filter(|(_, refused)| refused.age_seconds <= within)
         .map(finding)
         .collect()

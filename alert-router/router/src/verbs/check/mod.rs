@@ -38,15 +38,12 @@ use nix::sys::statfs::{FsType, statfs};
 
 use super::cli::{CheckOptions, Options};
 use super::{FAILED, WRONG, complain, print, read_config, running, serve, setup};
-use crate::config::Access;
 use crate::config::file::Config;
 use crate::pages;
-use crate::secrets::Credentials;
 use crate::serve::heartbeat;
 use crate::serve::reload::DEFAULT_FILE;
 use chain::Chain;
 use finding::{Finding, Tally};
-use server::Server;
 
 const ON_ZFS: &str = "\
 the journal is on a ZFS pool. If that pool hangs, the router cannot write, and may not notify you. Set `state_dir` to a directory on another
@@ -199,13 +196,7 @@ fn is_on_zfs(folder: &Path) -> bool {
 
 /// Whether an exporter on this machine monitors ZFS pools.
 async fn has_pools() -> bool {
-    let exporter = Server::new(
-        "http://127.0.0.1:19134",
-        "",
-        &Access::default(),
-        &Credentials::default(),
-    );
-    let page = async { exporter?.page("/metrics").await }.await;
-    let is_active = |line: &[u8]| line == b"gjallarhorn_role_active{role=\"zfs\"} 1";
-    page.is_ok_and(|page| page.body.split(|byte| *byte == b'\n').any(is_active))
+    let page = server::metrics_at("127.0.0.1:19134").await;
+    let is_active = |line: &str| line == "gjallarhorn_role_active{role=\"zfs\"} 1";
+    page.is_ok_and(|page| page.split('\n').any(is_active))
 }

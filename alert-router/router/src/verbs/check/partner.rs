@@ -104,12 +104,7 @@ fn compare(config: &Config, partner: &Partner, body: &Body) -> Vec<Finding> {
 }
 
 fn webhooks(name: &str, report: &Report) -> Finding {
-    match report
-        .senders
-        .iter()
-        .filter_map(|sender| sender.watchdog_age_seconds)
-        .min()
-    {
+    match report.watchdog_age_seconds(false) {
         Some(age) if age <= WATCHDOG => Finding::good(format!(
             "{name} got the Watchdog alert {} ago",
             rounded(age)

@@ -51,6 +51,13 @@ impl Prometheus {
             .flat_map(|target| target.labels.others.keys().cloned())
             .collect()
     }
+
+    /// The targets of the jobs whose name contains `job`.
+    pub(super) fn targets_of(&self, job: &str) -> impl Iterator<Item = &Target> {
+        self.targets
+            .iter()
+            .filter(move |target| target.labels.origin.job.contains(job))
+    }
 }
 
 /// A series of a query.

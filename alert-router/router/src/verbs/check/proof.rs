@@ -327,9 +327,8 @@ fn undisturbed(sight: Sight<'_>, report: &Report, watchdog: &Alert) -> u64 {
     let fires_for =
         u64::try_from(figures.now.as_second() - watchdog.starts_at.as_second()).unwrap_or(0);
     let refusals = report
-        .senders
-        .iter()
-        .filter_map(|sender| Some(sender.refused?.first_age_seconds));
+        .refusals()
+        .map(|(_, refused)| refused.first_age_seconds);
     refusals
         .chain([
             report.running_seconds,

@@ -49,9 +49,7 @@ fn ours(prometheus: &Prometheus) -> impl Iterator<Item = &Target> {
 
 /// Nobody is told when a router is down that is not scraped.
 fn router(prometheus: &Prometheus) -> Option<Finding> {
-    let routers: Vec<&Target> = ours(prometheus)
-        .filter(|target| target.labels.origin.job.contains(ROUTER_JOB))
-        .collect();
+    let routers: Vec<&Target> = prometheus.targets_of(ROUTER_JOB).collect();
     if routers.is_empty() {
         let what = "no gjallarhorn-router is scraped, so no alert reports when it is down";
         let advice = "Add this job to prometheus.yml, and reload it:";
@@ -97,11 +95,7 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
         );
         findings.push(Finding::new(what, format!("- job_name: {JOB}-{job}")));
     }
-    let ours: Vec<&Target> = prometheus
-        .targets
-        .iter()
-        .filter(|target| target.labels.origin.job.contains(JOB))
-        .collect();
+    let ours: Vec<&Target> = prometheus.targets_of(JOB).collect();
     if ours.is_empty() && prometheus.roles.is_empty() {
         let what = "no gjallarhorn-exporter is scraped, so nothing is monitored";
         let advice = "Run `setup HOST...`, or add this job to prometheus.yml, and reload it:";

@@ -88,6 +88,14 @@ impl Server {
     }
 }
 
+/// The page of metrics of an exporter at `HOST:PORT` without TLS or a password.
+pub(super) async fn metrics_at(address: &str) -> Result<String> {
+    let url = format!("http://{address}");
+    let exporter = Server::new(&url, "", &Access::default(), &Credentials::default())?;
+    let page = exporter.page("/metrics").await?;
+    Ok(String::from_utf8_lossy(&page.body).into_owned())
+}
+
 /// The time by the server's clock.
 pub(super) fn date(response: &Response) -> Option<Timestamp> {
     jiff::fmt::rfc2822::DateTimeParser::new()

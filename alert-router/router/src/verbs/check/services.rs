@@ -2,7 +2,6 @@
 //! do with them.
 
 use super::finding::{Finding, Kind};
-use crate::config::PartnerRole;
 use crate::config::file::Config;
 use crate::names::{host_of, is_this_machine, port_of, short, without_port};
 use crate::verbs::system::{
@@ -16,10 +15,7 @@ const THEN_SETUP: &str =
 
 /// Nothing about servers that are on another machine, or no services of systemd.
 pub(super) fn look(config: &Config) -> Vec<Finding> {
-    let has_partner = config
-        .partner
-        .as_ref()
-        .is_some_and(|partner| partner.role != PartnerRole::Witness);
+    let has_partner = config.pair().is_some();
     let prometheus = if config.prometheus.as_deref().is_some_and(is_here) {
         Unit::find(PROMETHEUS_UNITS)
     } else {

@@ -9,11 +9,9 @@ use tokio::time::timeout;
 use super::finding::{Finding, Kind, names};
 use super::prometheus::Prometheus;
 use super::scrapes::JOB;
-use super::server::{Server, address};
+use super::server::{address, metrics_at};
 use crate::api::prometheus_pages::Target;
-use crate::config::Access;
 use crate::names::{bare, is_host, is_ip, short, without_port};
-use crate::secrets::Credentials;
 use crate::text::shown;
 use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
 
@@ -47,11 +45,6 @@ pub(super) async fn look(prometheus: &Prometheus) -> Vec<Finding> {
     findings
 }
 
-fn exporters(prometheus: &Prometheus) -> impl Iterator<Item = &Target> {
-    let targets = prometheus.targets.iter();
-    targets.filter(|target| target.labels.origin.job.contains(JOB))
-}
-
 fn is_same_host(one: &str, other: &str) -> bool {
     short(without_port(one)).eq_ignore_ascii_case(short(without_port(other)))
 }
@@ -62,7 +55,10 @@ fn places(prometheus: &Prometheus) -> Vec<Place> {
     let mut taken: BTreeSet<String> = targets.map(|one| address(&one.scrape_url)).collect();
     let mut places = Vec::new();
     // A host that is down has a finding already, and would only make this wait.
-    for target in exporters(prometheus).filter(|target| target.health == "up") {
+    for target in prometheus
+        .targets_of(JOB)
+        .filter(|target| target.health == "up")
+    {
         let host = without_port(&target.labels.origin.instance);
         let exporter = address(&target.scrape_url);
         for pod in PODS {
@@ -83,15 +79,11 @@ fn places(prometheus: &Prometheus) -> Vec<Place> {
 
 impl Place {
     async fn answers(&self) -> bool {
-        let url = format!("http://{}", self.pod.beside(&self.exporter));
-        let Ok(server) = Server::new(&url, "", &Access::default(), &Credentials::default()) else {
-            return false;
-        };
+        let address = self.pod.beside(&self.exporter);
         let deadline = Duration::from_secs(DEADLINE_SECONDS);
-        let Ok(Ok(page)) = timeout(deadline, server.page("/metrics")).await else {
+        let Ok(Ok(page)) = timeout(deadline, metrics_at(&address)).await else {
             return false;
         };
-        let page = String::from_utf8_lossy(&page.body);
         self.pod.is_active_on(&page).is_some()
     }
 
@@ -147,7 +139,7 @@ fn members(prometheus: &Prometheus, found: &[Place]) -> Option<Finding> {
         let is_silent = |target: &Target| {
             target.health != "up" && is_same_host(&target.labels.origin.instance, node)
         };
-        found.iter().any(is_found) || exporters(prometheus).any(is_silent)
+        found.iter().any(is_found) || prometheus.targets_of(JOB).any(is_silent)
     };
     let members = prometheus.unscraped_members.iter();
     let nodes = members.filter_map(|series| series.metric.others.get("node"));

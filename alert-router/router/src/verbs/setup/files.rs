@@ -44,15 +44,18 @@ pub(super) enum Reader {
 /// A file in a plan.
 pub(super) type File = plan::File<Reader>;
 
-/// The configuration as it is now; the defaults if there is no such file.
-pub(super) fn config(path: &Path) -> Result<Config> {
+/// The file as a source of the configuration; the defaults if there is no such file.
+pub(super) fn source(path: &Path) -> Source {
     let path = path.exists().then(|| path.to_owned());
     Source {
         path,
         ..Source::default()
     }
-    .config()
-    .map_err(|error| anyhow!("{error}"))
+}
+
+/// The configuration as it is now; the defaults if there is no such file.
+pub(super) fn config(path: &Path) -> Result<Config> {
+    source(path).config().map_err(|error| anyhow!("{error}"))
 }
 
 /// The configuration with a new text, or deleted.

@@ -30,12 +30,12 @@ pub use gjallarhorn_setup::yaml;
 use gjallarhorn_setup::{apply, disk, show};
 
 use super::cli::{Options, SetupOptions};
-use super::{FAILED, WRONG, exit_code, print, read_config, send_test, serve, system};
+use super::{FAILED, WRONG, exit_code, print, read_config, send_test, system};
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::verbs::receiver;
 use crate::config::edit::{change, without_sections_of_setup};
 use crate::config::file::Config;
-use crate::serve::reload::{DEFAULT_FILE, Source};
+use crate::serve::reload::DEFAULT_FILE;
 use crate::targets::setup::Setup;
 use crate::terminal::ask_yes;
 use files::{File, HEADER, Reader};
@@ -57,11 +57,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         .config
         .clone()
         .unwrap_or_else(|| DEFAULT_FILE.into());
-    let source = Source {
-        path: Some(path.clone()).filter(|path| path.exists()),
-        ..Source::default()
-    };
-    let Some(old) = read_config(&source) else {
+    let Some(old) = read_config(&files::source(&path)) else {
         return WRONG.into();
     };
     let done = match (flags.undo, flags.names_hosts()) {
@@ -210,13 +206,7 @@ fn carry_out(path: &Path, changes: &[File], flags: &SetupOptions) -> Result<bool
 
 /// Sends one message of each severity and asks whether the phone rang.
 fn ring(path: &Path, flags: &SetupOptions) -> Result<()> {
-    let options = Options {
-        config: Some(path.to_owned()),
-        ..Options::default()
-    };
-    let config = serve::source(&options)
-        .config()
-        .map_err(|error| anyhow::anyhow!("{error}"))?;
+    let config = files::config(path)?;
     print(
         "\nThree test messages are on their way: info, warning, critical. The last one must ring on a locked phone.\n",
     );

@@ -35,8 +35,8 @@ pub(super) struct Configuration<'a> {
 
 impl<'a> Configuration<'a> {
     pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
-        let file = daemon.configuration(Reader::Alertmanager, "sends all alerts to the router")?;
-        let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
+        let (file, tree) =
+            daemon.configuration(Reader::Alertmanager, "sends all alerts to the router")?;
         Ok(Configuration { daemon, file, tree })
     }
 
@@ -90,10 +90,10 @@ impl<'a> Configuration<'a> {
             .find(|(_, one)| one["name"] == RECEIVER)
             .context("there is no receiver for the router")?;
         let webhooks = items(&receiver["webhook_configs"]);
-        let mut addresses = webhooks
+        let mut urls = webhooks
             .iter()
-            .filter_map(|webhook| network::address(webhook["url"].as_str()?));
-        if addresses.any(|address| network::is_same(&address, &other.router)) {
+            .filter_map(|webhook| webhook["url"].as_str());
+        if urls.any(|url| network::leads_to(url, &other.router)) {
             return Ok(());
         }
         let token = webhooks.iter().find_map(|webhook| {

@@ -19,10 +19,7 @@ pub(super) struct Other {
 impl Other {
     /// `None` for a router without a partner.
     pub(super) fn of(config: &Config) -> Option<Other> {
-        let partner = config
-            .partner
-            .as_ref()
-            .filter(|partner| partner.role != PartnerRole::Witness)?;
+        let partner = config.pair()?;
         let host = host_of(&partner.url)?;
         let name = partner
             .name

@@ -7,10 +7,12 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, bail};
+use gjallarhorn_setup::yaml;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use serde::de::DeserializeOwned;
 use url::Url;
+use yaml_serde::Value;
 
 use super::program::{PROMETHEUS, Program};
 use super::{File, Reader, first_files, network, pair_access};
@@ -180,12 +182,17 @@ impl Daemon {
         self.url.starts_with("http://") && is_known
     }
 
-    /// Its configuration, as yet unchanged. `about` stands for the diff while the file has no line
-    /// of a person.
-    pub(super) fn configuration(&self, reader: Reader, about: &'static str) -> Result<File> {
+    /// Its configuration, as yet unchanged, and what it says. `about` stands for the diff while the
+    /// file has no line of a person.
+    pub(super) fn configuration(
+        &self,
+        reader: Reader,
+        about: &'static str,
+    ) -> Result<(File, Value)> {
         let mut file = File::shared(&self.file, reader, &self.check)?;
         (file.about, file.needs_diff) = (about, !first_files::is_one(file.text()));
-        Ok(file)
+        let tree = yaml::tree(file.text()).with_context(|| self.file.display().to_string())?;
+        Ok((file, tree))
     }
 
     /// A file beside its configuration.

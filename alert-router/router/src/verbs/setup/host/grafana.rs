@@ -93,9 +93,9 @@ fn has_source(folder: &Path, prometheus: &Daemon) -> bool {
     names
         .filter_map(|name| yaml::tree(&disk::read(&folder.join(name)).ok()??).ok())
         .any(|tree| {
-            let mut addresses = items(&tree["datasources"])
+            let mut urls = items(&tree["datasources"])
                 .iter()
-                .filter_map(|source| network::address(source["url"].as_str()?));
-            addresses.any(|address| network::is_same(&address, &prometheus.address()))
+                .filter_map(|source| source["url"].as_str());
+            urls.any(|url| network::leads_to(url, &prometheus.address()))
         })
 }

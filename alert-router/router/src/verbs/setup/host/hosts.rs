@@ -7,7 +7,6 @@ use anyhow::{Context, Result, bail, ensure};
 use super::daemon::Daemon;
 use super::network;
 use crate::api::prometheus_pages::ActiveTargets;
-use crate::config::Access;
 use crate::names::{is_host, is_ip, is_this_machine, short};
 use crate::terminal::print;
 use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
@@ -178,29 +177,22 @@ pub(super) fn is_unscraped(prometheus: &Daemon, host: &str) -> bool {
     let Ok(page) = prometheus.ask::<ActiveTargets>() else {
         return false;
     };
-    let targets = page.active_targets.iter();
-    let mut scraped = targets.filter_map(|target| network::address(&target.scrape_url));
-    !scraped.any(|one| network::is_same(&one, &address)) && exporter(&address).is_ok()
+    let mut targets = page.active_targets.iter();
+    !targets.any(|target| network::leads_to(&target.scrape_url, &address))
+        && exporter(&address).is_ok()
 }
 
 /// The address of the node_exporter on the host with this address, if it has one.
 pub(super) fn node_exporter(address: &str) -> Option<String> {
     let address = network::with_port(address, NODE_EXPORTER_PORT);
-    let page = network::get(
-        &format!("http://{address}"),
-        "/metrics",
-        &Access::default(),
-        5,
-    )
-    .ok()?;
+    let page = network::get_plain(&address, "/metrics", 5).ok()?;
     page.contains("node_exporter_build_info").then_some(address)
 }
 
 /// Whether a pod answers beside the exporter of a host. If so, a line says that.
 pub(super) fn has_pod(name: &str, address: &str, pod: Pod) -> bool {
     let is_active = |address: &str| {
-        let url = format!("http://{address}");
-        let page = network::get(&url, "/metrics", &Access::default(), DEADLINE_SECONDS).ok()?;
+        let page = network::get_plain(address, "/metrics", DEADLINE_SECONDS).ok()?;
         pod.is_active_on(&page)
     };
     let own = pod.beside(address);
@@ -254,12 +246,7 @@ fn host(typed: &Typed, page: Option<&str>) -> Result<Host> {
 }
 
 fn exporter(address: &str) -> Result<String> {
-    let page = network::get(
-        &format!("http://{address}"),
-        "/metrics",
-        &Access::default(),
-        15,
-    )?;
+    let page = network::get_plain(address, "/metrics", 15)?;
     ensure!(
         page.contains("\ngjallarhorn_role_active{"),
         "another program has this port"

@@ -52,7 +52,7 @@ pub(super) fn external_url(
         None => true,
     };
     let mut url = config.external_url.clone();
-    if is_own && config.is_open() && !url.as_deref().is_some_and(leads_here) {
+    if is_own && config.is_open() && !url.as_deref().is_some_and(network::leads_here) {
         url = Some(receiver::url(config).replace("//127.0.0.1:", &format!("//{}:", hostname())));
     }
     let note = if is_own { url.clone() } else { None };
@@ -71,10 +71,6 @@ fn has_chosen(config: &Config, url: &str, record: &Record) -> bool {
     let address = url.strip_prefix("http://").unwrap_or_default();
     let has_port = |own: &String| port_of(own) == port_of(address);
     !record.files.is_empty() && is_ip(without_port(address)) && config.listen.iter().any(has_port)
-}
-
-fn leads_here(url: &str) -> bool {
-    network::address(url).is_some_and(|address| network::is_local(&address))
 }
 
 /// This machine as a host to add: unless it is one, or a person has removed it.
@@ -108,7 +104,7 @@ pub(in crate::verbs) fn outdated(config_file: &Path, config: &Config) -> Result<
     let mut sentences = Vec::new();
     if let Some(url) = &config.external_url
         && has_chosen(config, url, &record)
-        && !leads_here(url)
+        && !network::leads_here(url)
     {
         sentences.push(format!(
             "this machine no longer has the address in `external_url`, {url}, so the buttons of messages lead nowhere"

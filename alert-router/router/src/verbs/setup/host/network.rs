@@ -29,6 +29,16 @@ pub(super) fn get(url: &str, path: &str, access: &Access, seconds: u64) -> Resul
     Ok(String::from_utf8_lossy(&response.body).into_owned())
 }
 
+/// The same from a server at `HOST:PORT` without TLS or a password.
+pub(super) fn get_plain(address: &str, path: &str, seconds: u64) -> Result<String> {
+    get(
+        &format!("http://{address}"),
+        path,
+        &Access::default(),
+        seconds,
+    )
+}
+
 /// The value of a sample without labels on a page of metrics.
 pub(super) fn sample(page: &str, name: &str) -> Option<f64> {
     page.lines()
@@ -71,4 +81,14 @@ pub(super) fn is_same(one: &str, other: &str) -> bool {
         && (one.eq_ignore_ascii_case(other)
             || (is_local(one) && is_local(other))
             || share_address())
+}
+
+/// Whether a URL leads to the server at `HOST:PORT`.
+pub(super) fn leads_to(url: &str, server: &str) -> bool {
+    address(url).is_some_and(|address| is_same(&address, server))
+}
+
+/// Whether a URL leads to this machine.
+pub(super) fn leads_here(url: &str) -> bool {
+    address(url).is_some_and(|address| is_local(&address))
 }

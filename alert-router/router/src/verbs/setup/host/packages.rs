@@ -7,7 +7,6 @@ use anyhow::{Result, bail};
 use super::daemon::{BY_HAND, Daemon};
 use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{first_files, listen, network, ports};
-use crate::config::Access;
 use crate::config::file::Config;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
@@ -42,10 +41,7 @@ impl Missing {
             (&ALERTMANAGER, &config.alertmanagers[..]),
         ] {
             let name = program.name;
-            let is_here = |url: &String| {
-                network::address(url).is_some_and(|address| network::is_local(&address))
-            };
-            if !named.is_empty() && !named.iter().any(is_here) {
+            if !named.is_empty() && !named.iter().any(|url| network::leads_here(url)) {
                 bail!(
                     "nothing was changed: router.yaml names the {name} of another machine. {BY_HAND}"
                 );
@@ -82,7 +78,10 @@ impl Missing {
                 .filter(|unit| unit.is_disabled())
                 .map(|unit| unit.name),
         );
-        if offers_all && has_apt && Unit::find(NODE_EXPORTER_UNITS).is_none() && !answers(9100, "/")
+        if offers_all
+            && has_apt
+            && Unit::find(NODE_EXPORTER_UNITS).is_none()
+            && !node_exporter_answers()
         {
             missing.add(NODE_EXPORTER, 9100);
         }
@@ -170,7 +169,7 @@ impl Missing {
         )?;
         // It is scraped only if it answers.
         until(60, || {
-            (!self.packages.contains(&NODE_EXPORTER) || answers(9100, "/")).then_some(())
+            (!self.packages.contains(&NODE_EXPORTER) || node_exporter_answers()).then_some(())
         });
         Ok(&self.packages)
     }
@@ -217,12 +216,6 @@ fn old_service(config: &Config) -> Option<String> {
     )
 }
 
-fn answers(port: u16, path: &str) -> bool {
-    network::get(
-        &format!("http://127.0.0.1:{port}"),
-        path,
-        &Access::default(),
-        5,
-    )
-    .is_ok()
+fn node_exporter_answers() -> bool {
+    network::get_plain("127.0.0.1:9100", "/", 5).is_ok()
 }

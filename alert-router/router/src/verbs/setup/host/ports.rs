@@ -8,7 +8,6 @@ use anyhow::{Result, bail};
 use super::daemon::BY_HAND;
 use super::network;
 use super::program::{PROMETHEUS, Program};
-use crate::config::Access;
 use crate::terminal::print;
 use crate::verbs::system::{run, systemctl};
 
@@ -50,12 +49,7 @@ pub(super) fn conflict(program: &Program) -> Result<Option<String>> {
         owner(port).as_deref().unwrap_or("another program")
     );
     // Cockpit answers every path with its login page.
-    let health = network::get(
-        &format!("http://127.0.0.1:{port}"),
-        "/-/healthy",
-        &Access::default(),
-        5,
-    );
+    let health = network::get_plain(&format!("127.0.0.1:{port}"), "/-/healthy", 5);
     if health.is_ok_and(|page| page.starts_with(name) || page.trim() == "OK") {
         bail!(
             "nothing was changed: {taken}. If that is a {name} in a container, its files are not known here. {BY_HAND}"

@@ -3,8 +3,8 @@
 
 use std::path::Path;
 
-use anyhow::{Context, Result, bail, ensure};
-use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
+use anyhow::{Result, bail, ensure};
+use gjallarhorn_setup::yaml::{Action, Edit, items, quoted, texts};
 use yaml_serde::Value;
 
 use super::daemon::Daemon;
@@ -36,11 +36,10 @@ pub(super) struct Configuration<'a> {
 
 impl<'a> Configuration<'a> {
     pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
-        let file = daemon.configuration(
+        let (file, tree) = daemon.configuration(
             Reader::Prometheus,
             "loads the rules, scrapes the hosts, sends to Alertmanager",
         )?;
-        let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
         Ok(Configuration {
             daemon,
             file,

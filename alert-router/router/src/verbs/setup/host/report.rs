@@ -28,9 +28,7 @@ pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
         .collect();
     let mut targets = Vec::new();
     let problem_at = |targets: &[Target], address: &str| {
-        let is_host = |target: &&Target| {
-            network::address(&target.scrape_url).is_some_and(|one| network::is_same(&one, address))
-        };
+        let is_host = |target: &&Target| network::leads_to(&target.scrape_url, address);
         match targets.iter().find(is_host) {
             Some(target) if target.health == "up" => None,
             Some(target) if target.health == "down" => {

@@ -81,11 +81,8 @@ pub(super) fn connect(
             });
     }
     config.prometheus = Some(prometheus.url.clone());
-    let is_other_name = |url: &String| {
-        *url != alertmanager.url
-            && network::address(url)
-                .is_some_and(|one| network::is_same(&one, &alertmanager.address()))
-    };
+    let is_other_name =
+        |url: &String| *url != alertmanager.url && network::leads_to(url, &alertmanager.address());
     config.alertmanagers.retain(|url| !is_other_name(url));
     if !config.alertmanagers.contains(&alertmanager.url) {
         config.alertmanagers.insert(0, alertmanager.url.clone());
@@ -94,8 +91,7 @@ pub(super) fn connect(
         config
             .alertmanagers
             .iter()
-            .filter_map(|url| network::address(url))
-            .any(|one| network::is_same(&one, address))
+            .any(|url| network::leads_to(url, address))
     };
     let other = Other::of(config)
         .map(|other| other.address(ALERTMANAGER.port))
