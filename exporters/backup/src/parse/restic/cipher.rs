@@ -33,33 +33,23 @@ impl Key {
     /// since.
     #[must_use]
     pub fn decrypt(&self, encrypted: &[u8]) -> Option<Vec<u8>> {
-        self.decrypt_in_place(&mut encrypted.to_vec())
-            .map(<[u8]>::to_vec)
+        self.decrypt_in_place(encrypted.to_vec())
     }
 
     /// The same without a copy.
-    pub(crate) fn decrypt_in_place<'a>(&self, encrypted: &'a mut [u8]) -> Option<&'a [u8]> {
-        let (vector, rest) = encrypted.split_first_chunk_mut::<BLOCK>()?;
-        let (text, code) = rest.split_last_chunk_mut::<BLOCK>()?;
-        if self.code(vector, text) != *code {
-            return None;
-        }
-        self.apply(vector, text);
-        Some(text)
+    pub(crate) fn decrypt_in_place(&self, mut bytes: Vec<u8>) -> Option<Vec<u8>> {
+        Decryption::new(self).next(&mut bytes, true)?;
+        Some(bytes)
     }
 
     /// Encrypts and decrypts: in counter mode both are the same.
-    pub(super) fn apply(&self, vector: &[u8; BLOCK], text: &mut [u8]) {
-        ctr::Ctr128BE::<Aes256>::new(&self.encrypt.into(), vector.into()).apply_keystream(text);
+    pub(super) fn cipher(&self, vector: &[u8; BLOCK]) -> ctr::Ctr128BE<Aes256> {
+        ctr::Ctr128BE::new(&self.encrypt.into(), vector.into())
     }
 
-    /// The authentication code of a ciphertext.
-    pub(super) fn code(&self, vector: &[u8; BLOCK], text: &[u8]) -> [u8; BLOCK] {
-        self.begin_code(vector).compute_unpadded(text).into()
-    }
-
-    /// The bits of `r` that must be zero are cleared by [`Poly1305`].
-    fn begin_code(&self, vector: &[u8; BLOCK]) -> Poly1305 {
+    /// Begins the authentication code of a ciphertext. The bits of `r` that must be zero are
+    /// cleared by [`Poly1305`].
+    pub(super) fn begin_code(&self, vector: &[u8; BLOCK]) -> Poly1305 {
         let mut nonce = (*vector).into();
         Aes128::new(&self.mac_k.into()).encrypt_block(&mut nonce);
         let mut one_time = [0; 2 * BLOCK];
@@ -87,8 +77,7 @@ impl<'a> Decryption<'a> {
         if self.state.is_none() {
             let vector = *piece.first_chunk::<BLOCK>()?;
             piece.drain(..BLOCK);
-            let cipher = ctr::Ctr128BE::new(&self.key.encrypt.into(), &vector.into());
-            self.state = Some((cipher, self.key.begin_code(&vector)));
+            self.state = Some((self.key.cipher(&vector), self.key.begin_code(&vector)));
         }
         let (cipher, code) = self.state.as_mut()?;
         if is_last {

@@ -6,7 +6,7 @@ use serde::de::{self, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor
 use serde::{Deserialize, Deserializer};
 
 use super::file::{self, Id, Unreadable};
-use super::json::{self, Elements, List, Progress};
+use super::json::{self, Each, Elements, List, Progress};
 
 /// Where a blob is in its pack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -58,21 +58,9 @@ struct Packs<'a> {
     progress: &'a Progress,
 }
 
-/// One pack of very small files has 400,000 blobs.
-struct Blobs<'a, 'p>(Id, &'a mut Packs<'p>);
-
 impl Elements for Packs<'_> {
     fn take<'de, A: SeqAccess<'de>>(&mut self, list: &mut A) -> Result<Option<()>, A::Error> {
         list.next_element_seed(self)
-    }
-}
-
-impl Elements for Blobs<'_, '_> {
-    fn take<'de, A: SeqAccess<'de>>(&mut self, list: &mut A) -> Result<Option<()>, A::Error> {
-        self.1.progress.next_element();
-        Ok(list
-            .next_element()?
-            .map(|entry| (self.1.each)(self.0, entry)))
     }
 }
 
@@ -96,7 +84,11 @@ impl<'de> Visitor<'de> for &mut Packs<'_> {
         while let Some(key) = pack.next_key::<String>()? {
             match (key.as_str(), id) {
                 ("id", _) => id = Some(pack.next_value()?),
-                ("blobs", Some(id)) => pack.next_value_seed(List(&mut Blobs(id, self)))?,
+                ("blobs", Some(id)) => {
+                    // One pack of very small files has 400,000 blobs.
+                    let mut each = |entry| (self.each)(id, entry);
+                    pack.next_value_seed(List(&mut Each(&mut each, self.progress)))?;
+                }
                 ("blobs", None) => return Err(de::Error::missing_field("id")),
                 _ => drop(pack.next_value::<IgnoredAny>()?),
             }

@@ -5,7 +5,9 @@ use std::cell::Cell;
 use std::fmt;
 use std::io::{self, BufReader, Read};
 
-use serde::de::{self, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde::de::{
+    self, DeserializeOwned, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor,
+};
 use serde::{Deserialize, Deserializer};
 
 use super::file::{Id, Unreadable};
@@ -24,11 +26,6 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    /// An element was handed over, and takes no memory any more.
-    pub(super) fn next_element(&self) {
-        self.element.set(0);
-    }
-
     fn passed_limit(&self) -> Option<usize> {
         let counts = [
             (self.whole.get(), WHOLE_LIMIT),
@@ -58,6 +55,17 @@ impl Read for Limited<'_> {
 pub(super) trait Elements {
     /// Takes the next one; `None` at the end of the list.
     fn take<'de, A: SeqAccess<'de>>(&mut self, list: &mut A) -> Result<Option<()>, A::Error>;
+}
+
+/// Hands over each element of a list.
+pub(super) struct Each<'a, T>(pub(super) &'a mut dyn FnMut(T), pub(super) &'a Progress);
+
+impl<T: DeserializeOwned> Elements for Each<'_, T> {
+    fn take<'de, A: SeqAccess<'de>>(&mut self, list: &mut A) -> Result<Option<()>, A::Error> {
+        // The one before was handed over, and takes no memory any more.
+        self.1.element.set(0);
+        Ok(list.next_element()?.map(&mut *self.0))
+    }
 }
 
 /// Reads an object to its end, and hands over the elements of its list `field`.

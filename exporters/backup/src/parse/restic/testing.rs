@@ -1,5 +1,6 @@
 //! The other direction, for tests: what restic does when it writes.
 
+use aes::cipher::StreamCipher as _;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
@@ -22,8 +23,8 @@ pub(crate) const OTHER_KEY: Key = Key {
 pub(crate) fn encrypt(key: &Key, content: &[u8]) -> Vec<u8> {
     let vector = [7; 16];
     let mut text = content.to_vec();
-    key.apply(&vector, &mut text);
-    let code = key.code(&vector, &text);
+    key.cipher(&vector).apply_keystream(&mut text);
+    let code = key.begin_code(&vector).compute_unpadded(&text);
     [vector.as_slice(), &text, &code].concat()
 }
 

@@ -2,11 +2,10 @@
 
 use std::io::Read;
 
-use serde::de::{self, SeqAccess};
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, de};
 
 use super::file::{Id, Unreadable};
-use super::json::{self, Elements, Progress};
+use super::json::{self, Each, Progress};
 
 /// Bytes in a name as restic writes it. Linux allows 255, and each may take four.
 const LONGEST_NAME: usize = 4096;
@@ -59,16 +58,7 @@ pub(crate) fn root(snapshot: &[u8]) -> Option<Id> {
 
 pub(super) fn read(json: &mut dyn Read, each: &mut dyn FnMut(Node)) -> Result<(), Unreadable> {
     let progress = Progress::default();
-    json::read(json, "nodes", &progress, &mut Nodes(each, &progress))
-}
-
-struct Nodes<'a>(&'a mut dyn FnMut(Node), &'a Progress);
-
-impl Elements for Nodes<'_> {
-    fn take<'de, A: SeqAccess<'de>>(&mut self, list: &mut A) -> Result<Option<()>, A::Error> {
-        self.1.next_element();
-        Ok(list.next_element()?.map(&mut *self.0))
-    }
+    json::read(json, "nodes", &progress, &mut Each(each, &progress))
 }
 
 /// A name leads to no other folder: it is looked up on this machine too.

@@ -104,8 +104,8 @@ impl<'m, 's> Repository<'m, 's> {
                 "`restic repair index` makes smaller files".to_owned(),
             ));
         }
-        let mut stored = self.meter.get(&name, 0, size)?.unwrap_or_default();
-        let Some(content) = self.key.decrypt_in_place(&mut stored) else {
+        let stored = self.meter.get(&name, 0, size)?.unwrap_or_default();
+        let Some(content) = self.key.decrypt_in_place(stored) else {
             self.is_unusable = true;
             self.note(name);
             return Ok(());
@@ -120,7 +120,7 @@ impl<'m, 's> Repository<'m, 's> {
                 self.note(pack_name(pack));
             }
         };
-        index::read(content, &mut add)
+        index::read(&content, &mut add)
             .map_err(|error| failed(FailureKind::Malformed, error.to_string()))?;
         if self.catalog.is_full() {
             return Err(failed(
