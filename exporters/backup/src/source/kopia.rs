@@ -4,8 +4,6 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::path::PathBuf;
 
-use base64::Engine as _;
-use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_service::address::host_of;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::{Failure, FailureKind};
@@ -15,7 +13,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::store::Access;
+use super::store::access::{Credentials, basic};
 use super::store::http::{Http, REDIRECT};
 use super::store::place::storage_at;
 use super::{Open, Paths, Source};
@@ -40,16 +38,10 @@ pub struct Config {
 
 impl Open for Config {
     fn open(&self, _paths: &Paths) -> Box<dyn Source> {
-        let credentials_file = Some(self.credentials_file.clone());
-        let access = Access {
-            credentials_file,
-            ca_file: self.ca_file.clone(),
-            region: None,
-        };
         Box::new(Kopia {
             url: self.location(),
             http: Http::new(self.ca_file.clone()),
-            access,
+            credentials_file: self.credentials_file.clone(),
             contents: BTreeMap::new(),
         })
     }
@@ -61,7 +53,7 @@ impl Open for Config {
 
 struct Kopia {
     url: String,
-    access: Access,
+    credentials_file: SecretFile,
     /// By item, what its last good snapshot holds: the server names only the newest, which may be a
     /// checkpoint.
     contents: BTreeMap<String, Vec<Content>>,
@@ -139,18 +131,9 @@ impl Kopia {
     }
 
     fn authorization(&self) -> Result<String, Failure> {
-        let credentials = self
-            .access
-            .credentials()?
-            .ok_or_else(|| Failure::new(FailureKind::Absent, "read", "password"))?;
-        let (user, password) = (
-            credentials.get("KOPIA_USERNAME")?,
-            credentials.get("KOPIA_PASSWORD")?,
-        );
-        Ok(format!(
-            "Basic {}",
-            BASE64_STANDARD.encode(format!("{}:{}", user.reveal(), password.reveal()))
-        ))
+        let credentials = Credentials::read(&self.credentials_file)?;
+        let user = credentials.get("KOPIA_USERNAME")?;
+        Ok(basic(user.reveal(), &credentials.get("KOPIA_PASSWORD")?))
     }
 }
 

@@ -7,7 +7,7 @@ use gjallarhorn_service::{Failure, FailureKind, bounded};
 use jiff::Timestamp;
 use nix::sys::statvfs::statvfs;
 
-mod access;
+pub(crate) mod access;
 mod address;
 #[cfg(test)]
 pub(crate) mod fake;

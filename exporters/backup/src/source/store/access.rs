@@ -2,6 +2,8 @@
 
 use std::path::PathBuf;
 
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_service::secret::{self, Secret, SecretFile};
 use gjallarhorn_service::{Failure, FailureKind};
 
@@ -27,18 +29,19 @@ pub(crate) struct Credentials {
 }
 
 impl Access {
-    /// Reads the credentials. This is done for each request, so that new credentials are used at
-    /// once. Blocks.
+    /// Reads the credentials, if there are any. Blocks.
     pub(crate) fn credentials(&self) -> Result<Option<Credentials>, Failure> {
-        let Some(file) = &self.credentials_file else {
-            return Ok(None);
-        };
-        let text = file.read(&secret::environment).map_err(not_absent)?;
-        Ok(Some(Credentials {
-            text,
-            file: file.to_string(),
-        }))
+        self.credentials_file
+            .as_ref()
+            .map(Credentials::read)
+            .transpose()
     }
+}
+
+/// The value of the header `Authorization` for basic authentication.
+pub(crate) fn basic(user: &str, password: &Secret) -> String {
+    let pair = format!("{user}:{}", password.reveal());
+    format!("Basic {}", BASE64_STANDARD.encode(pair))
 }
 
 /// Changes the kind `absent`, which callers of [`super::Store::get`] take for a deleted backup, for
@@ -54,6 +57,14 @@ pub(crate) fn not_absent(failure: Failure) -> Failure {
 }
 
 impl Credentials {
+    /// This is done for each request, so that new credentials are used at once. Blocks.
+    pub(crate) fn read(file: &SecretFile) -> Result<Credentials, Failure> {
+        Ok(Credentials {
+            text: file.read(&secret::environment).map_err(not_absent)?,
+            file: file.to_string(),
+        })
+    }
+
     /// The value of a variable that may be missing.
     pub(crate) fn find(&self, name: &str) -> Option<Secret> {
         let value = |line: &str| {

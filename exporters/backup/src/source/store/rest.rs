@@ -3,14 +3,12 @@
 
 use std::borrow::Cow;
 
-use base64::Engine as _;
-use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_client::Response;
 use gjallarhorn_service::address::encoded_path;
 use gjallarhorn_service::{Failure, FailureKind};
 use serde::Deserialize;
 
-use super::access::Access;
+use super::access::{Access, basic};
 use super::address::RestAddress;
 use super::http::{Http, REDIRECT};
 use super::{Entry, Store, range, ranged, within};
@@ -89,10 +87,7 @@ impl Rest {
             Some(user) => user.clone(),
             None => credentials.get("RESTIC_REST_USERNAME")?.reveal().to_owned(),
         };
-        Ok(Some(format!(
-            "Basic {}",
-            BASE64_STANDARD.encode(format!("{user}:{}", password.reveal()))
-        )))
+        Ok(Some(basic(&user, &password)))
     }
 
     fn each(

@@ -3,8 +3,6 @@
 //! Requests use path-style addresses (`https://HOST/BUCKET/KEY`), because many self-hosted servers
 //! support no others.
 
-use std::time::UNIX_EPOCH;
-
 use gjallarhorn_client::Response;
 use gjallarhorn_service::address::{encoded, encoded_path};
 use gjallarhorn_service::secret::Secret;
@@ -14,6 +12,7 @@ use super::access::{Access, Credentials};
 use super::address::S3Address;
 use super::http::Http;
 use super::{Entry, Store, range, ranged, within};
+use crate::model::utc;
 use crate::parse::s3::{self as parse, Page};
 
 mod advice;
@@ -150,7 +149,7 @@ impl S3 {
             .endpoint(self.access.region.as_deref(), default);
         let path = format!("/{}/{}", encoded(&self.address.bucket), encoded_path(key));
         let host = server.split_once("://").map_or("", |(_, host)| host);
-        let now = jiff::Timestamp::try_from(UNIX_EPOCH + Timestamp::now().unix).unwrap_or_default();
+        let now = utc(Timestamp::now());
         let get = GetRequest {
             host,
             path: &path,
