@@ -20,6 +20,8 @@ const EXPIRY: &str = "backup-expiry";
 const LONGEST_NAME: usize = 200;
 /// A folder with more files is not cleaned.
 const MOST_FILES: usize = 100_000;
+/// What the log calls the records of a target if they cannot be stored.
+const RECORDS: &str = "when backups were made, it is read again after a restart";
 
 /// The folder for what reading back has shown, beside the folder `backup`.
 const READ_BACK: &str = "read-back";
@@ -56,7 +58,7 @@ impl Memory {
                 .iter()
                 .all(|(target, records)| self.store(target, records))
         {
-            warn(file.remove());
+            warn_unless_stored(file.remove(), RECORDS);
         }
         Ok(all)
     }
@@ -71,7 +73,7 @@ impl Memory {
 
     /// Replaces what is stored of a target. Returns whether that worked.
     pub(crate) fn store(&self, target: &str, records: &Records) -> bool {
-        warn(self.file(&name(target)).store(records))
+        warn_unless_stored(self.file(&name(target)).store(records), RECORDS)
     }
 
     /// Removes the files of targets that are not in the configuration any more.
@@ -86,7 +88,7 @@ impl Memory {
                 .iter()
                 .filter(|file| file.ends_with(".yaml") && !self.configured.contains(*file))
             {
-                warn(StateFile::new(folder, file, VERSION).remove());
+                warn_unless_stored(StateFile::new(folder, file, VERSION).remove(), RECORDS);
             }
         }
     }
@@ -114,13 +116,10 @@ fn name(target: &str) -> String {
     name + ".yaml"
 }
 
-/// Logs a failure, and returns whether there was none.
-fn warn(outcome: Result<(), Failure>) -> bool {
+/// Logs that `what` cannot be stored if there is a failure, and returns whether there was none.
+pub(crate) fn warn_unless_stored(outcome: Result<(), Failure>, what: &str) -> bool {
     if let Err(failure) = &outcome {
-        tracing::warn!(
-            error = chain(failure),
-            "cannot store when backups were made, it is read again after a restart"
-        );
+        tracing::warn!(error = chain(failure), "cannot store {what}");
     }
     outcome.is_ok()
 }

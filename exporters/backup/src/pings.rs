@@ -117,12 +117,8 @@ impl Pings {
         let pings = Arc::clone(self);
         Poll::every(INTERVAL, SOURCE, move |_now| {
             let key = pings.read_key();
-            let (key, outcome) = match key {
-                Ok(key) => (Some(key), Ok(())),
-                Err(failure) => (None, Err(failure)),
-            };
-            *lock(&pings.key) = key;
-            outcome
+            *lock(&pings.key) = key.as_ref().ok().cloned();
+            key.map(drop)
         })
     }
 

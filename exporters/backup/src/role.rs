@@ -184,9 +184,7 @@ impl Backup {
         let found = self.coverage.as_ref().map(|coverage| {
             (
                 coverage,
-                coverage
-                    .find(&target.name, &mut reading)
-                    .stored_in(coverage.store_of(&target.name, &volumes)),
+                coverage.find(&target.name, &mut reading, &volumes),
             )
         });
         let (before, _) = target.state();

@@ -7,7 +7,6 @@ use jiff::Timestamp;
 
 use super::disks::{Disks, Naming, is_within, mount_of, short};
 use super::lookup::Places;
-use super::machine::FileSystems;
 use crate::model::coverage::DataType;
 use crate::model::original::{Claim, Dataset, Usage, Volume};
 
@@ -16,7 +15,7 @@ use crate::model::original::{Claim, Dataset, Usage, Volume};
 pub(super) struct Originals<'a> {
     /// The name of this machine.
     pub(super) host: &'a str,
-    pub(super) file_systems: &'a FileSystems,
+    pub(super) file_systems: &'a [Mount],
     pub(super) places: &'a Places,
     /// `None` if they are not known.
     pub(super) claims: Option<&'a [Claim]>,
@@ -71,6 +70,11 @@ impl<'a> Data<'a> {
         if self.is_whole { self.dataset } else { None }
     }
 
+    /// The bytes of its own dataset.
+    pub(super) fn size(&self) -> Option<u64> {
+        self.whole()?.size
+    }
+
     pub(super) fn is_scratch(&self) -> bool {
         self.claim.is_some_and(|claim| claim.is_scratch)
             || self
@@ -119,7 +123,7 @@ impl<'a> Originals<'a> {
             .datasets
             .iter()
             .filter_map(|dataset| Some((dataset.mount_point.as_deref()?, Some(dataset))));
-        let mount = self.mount(path).map(|mount| {
+        let mount = mount_of(self.file_systems, path).map(|mount| {
             (
                 mount.point.as_str(),
                 self.datasets
@@ -131,10 +135,6 @@ impl<'a> Originals<'a> {
             .into_iter()
             .chain(datasets.filter(|(point, _)| is_within(path, point)))
             .max_by_key(|(point, _)| point.len())
-    }
-
-    fn mount(self, path: &str) -> Option<&'a Mount> {
-        mount_of(&self.file_systems.mounts, path)
     }
 
     fn of_claim(self, claim: &'a Claim) -> Data<'a> {

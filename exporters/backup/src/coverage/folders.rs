@@ -103,10 +103,7 @@ impl<'a> FolderBackup<'a> {
         if self.found.is_some() {
             return Answer::Perhaps(Reason::Unreadable);
         }
-        let sizes = data
-            .whole()
-            .and_then(|dataset| dataset.size)
-            .zip(self.folders.size);
+        let sizes = data.size().zip(self.folders.size);
         match self.folders.excludes.leave_out(root, path) {
             Some(true) => Answer::Excluded,
             _ if is_one != Some(true) && self.folders.crosses_mounts != Some(true) => {

@@ -78,16 +78,6 @@ pub(crate) struct Found {
     store: Option<Store>,
 }
 
-impl Found {
-    /// The same for a source that says where its backups are.
-    pub(crate) fn stored_in(self, store: Option<Store>) -> Found {
-        Found {
-            store: store.or(self.store),
-            ..self
-        }
-    }
-}
-
 impl Holder {
     pub(super) fn new(target: &Target) -> Holder {
         Holder {
@@ -141,7 +131,12 @@ impl Holder {
     }
 
     /// Takes the contents out of a reading. Blocks: it follows the path of the backups.
-    pub(super) fn find(&self, reading: &mut Reading, machine: &Machine) -> Found {
+    pub(super) fn find(
+        &self,
+        reading: &mut Reading,
+        volumes: &Volumes,
+        machine: &Machine,
+    ) -> Found {
         let mut known: Vec<(Storage, Store)> = Vec::new();
         let mut store = |storage: Storage| {
             let found = known
@@ -177,10 +172,12 @@ impl Holder {
         if self.location.starts_with('/') {
             found.folder = Some(machine.folder(&self.location).0);
         }
-        found.store = Some(found.contents.first().map_or_else(
-            || store(self.storage()),
-            |(_, _, version)| version.store.clone(),
-        ));
+        found.store = Some(match (&volumes.storage, found.contents.first()) {
+            // The source says where its backups are.
+            (Some(storage), _) => store(storage.clone()),
+            (None, Some((_, _, version))) => version.store.clone(),
+            (None, None) => store(self.storage()),
+        });
         found
     }
 
@@ -263,11 +260,8 @@ impl Holder {
 /// The oldest of the newest good backups of all items: nothing says which of them holds what
 /// `covers` names.
 fn oldest(state: &TargetState, store: Store) -> Option<Version> {
-    let records: Vec<&Record> = state
-        .watched()
-        .map(|(_, record)| record)
-        .filter(|record| record.is_expected())
-        .collect();
+    let expected = || state.watched().filter(|(_, record)| record.is_expected());
+    let records: Vec<&Record> = expected().map(|(_, record)| record).collect();
     let time = records
         .iter()
         .map(|record| record.last_success_start)
@@ -280,9 +274,10 @@ fn oldest(state: &TargetState, store: Store) -> Option<Version> {
         .map(|(_, part, _)| part.last)
         .min();
     let (time, deadline) = lacking.map_or((time, deadline), |last| (time.min(last), last));
-    let expected = state.watched().filter(|(_, record)| record.is_expected());
     Some(Version {
-        read_back: expected.map(|(item, _)| state.last_verified(item)).min()?,
+        read_back: expected()
+            .map(|(item, _)| state.last_verified(item))
+            .min()?,
         is_damaged: false,
         time,
         deadline,

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, UdpSocket};
 
 use gjallarhorn_host::mounts::Mount;
-use gjallarhorn_host::root::Root;
 
 use super::devices::Device;
 use super::disks::{Disks, Naming, mount_of, short};
+use super::machine::Machine;
 use crate::model::original::{Claim, Volume};
 
 /// So many NFS servers of claims are looked up. Each may take as long as the resolver waits.
@@ -23,15 +23,9 @@ pub(super) struct Places {
     pub(super) folders: BTreeMap<String, (String, Disks)>,
 }
 
-/// This machine.
-#[derive(Clone, Copy)]
-pub(super) struct Lookup<'a> {
-    pub(super) root: &'a Root,
-    pub(super) host: &'a str,
-}
-
-impl Lookup<'_> {
-    pub(super) fn places(self, claims: &[Claim], mounts: &[Mount]) -> Places {
+impl Machine {
+    /// Where the folders of these claims are.
+    pub(super) fn places(&self, claims: &[Claim], mounts: &[Mount]) -> Places {
         let server = |claim: &Claim| {
             if let Volume::Nfs { server, .. } = &claim.volume {
                 Some(server.clone())
@@ -61,7 +55,7 @@ impl Lookup<'_> {
                 ),
                 Volume::Dataset(_) | Volume::Other => continue,
             };
-            if host == Some(short(self.host)) {
+            if host == Some(short(&self.host)) {
                 let real = self
                     .root
                     .end_of(path.trim_start_matches('/'))
@@ -78,8 +72,8 @@ impl Lookup<'_> {
     }
 
     /// The disks of a file system.
-    pub(super) fn disks(self, mount: Option<&Mount>) -> Disks {
-        let here = Disks::of_node(Some(self.host));
+    pub(super) fn disks(&self, mount: Option<&Mount>) -> Disks {
+        let here = Disks::of_node(Some(&self.host));
         let Some(mount @ Mount { kind, source, .. }) = mount else {
             return here;
         };
@@ -94,7 +88,7 @@ impl Lookup<'_> {
                 .filter(|name| !name.contains('/'))
         });
         match server.map(|server| self.server(server.rsplit('@').next().unwrap_or(server))) {
-            _ if kind == "zfs" => Disks::of_dataset(Some(self.host), source),
+            _ if kind == "zfs" => Disks::of_dataset(Some(&self.host), source),
             // It is mounted, so its name is known to a resolver that a static program lacks, such
             // as that of mDNS.
             Some(disks) if disks.naming == Naming::Unresolved => Disks {
@@ -103,16 +97,16 @@ impl Lookup<'_> {
             },
             Some(disks) => disks,
             None => Disks {
-                device: Device::of(mount, self.root),
+                device: Device::of(mount, &self.root),
                 ..here
             },
         }
     }
 
     /// The machine with this name or address.
-    pub(super) fn server(self, server: &str) -> Disks {
-        if server == "localhost" || short(server) == short(self.host) {
-            return Disks::of_node(Some(self.host));
+    pub(super) fn server(&self, server: &str) -> Disks {
+        if server == "localhost" || short(server) == short(&self.host) {
+            return Disks::of_node(Some(&self.host));
         }
         let is_service = server.split('.').nth(2) == Some("svc");
         let addresses = if is_service {
@@ -126,7 +120,7 @@ impl Lookup<'_> {
                 .iter()
                 .any(|one| UdpSocket::bind((*one, 0)).is_ok()) =>
             {
-                Disks::of_node(Some(self.host))
+                Disks::of_node(Some(&self.host))
             }
             _ if is_service || addresses.iter().any(is_of_service) => {
                 Disks::of_server(server, Naming::Service)
@@ -136,7 +130,7 @@ impl Lookup<'_> {
         }
     }
 
-    fn addresses(self, name: &str) -> Vec<IpAddr> {
+    fn addresses(&self, name: &str) -> Vec<IpAddr> {
         if let Ok(address) = name.trim_matches(['[', ']']).parse() {
             return vec![address];
         }

@@ -6,23 +6,15 @@ use gjallarhorn_host::mounts::Mount;
 use gjallarhorn_host::root::Root;
 
 use super::disks::{Disks, Naming, Store, mount_of};
-use super::lookup::{Lookup, Places};
 use crate::model::Storage;
-use crate::model::original::Claim;
 use crate::source::store::place::storage_at;
 
 /// Reads this machine.
 #[derive(Debug)]
 pub(super) struct Machine {
-    root: Root,
+    pub(super) root: Root,
     /// Its name.
     pub(super) host: String,
-}
-
-/// The file systems of this machine.
-#[derive(Clone, Debug, Default)]
-pub(super) struct FileSystems {
-    pub(super) mounts: Vec<Mount>,
 }
 
 impl Machine {
@@ -47,16 +39,10 @@ impl Machine {
     }
 
     /// None are known in a container without the files of its host.
-    fn mounts(&self) -> Vec<Mount> {
+    pub(super) fn mounts(&self) -> Vec<Mount> {
         let mounts = self.root.mounts().unwrap_or_default();
         let is_container = mounts.iter().any(|mount| mount.point == "/etc/hostname");
         if is_container { Vec::new() } else { mounts }
-    }
-
-    pub(super) fn file_systems(&self) -> FileSystems {
-        FileSystems {
-            mounts: self.mounts(),
-        }
     }
 
     /// A folder without links in its path, and the file system that it is on now.
@@ -69,18 +55,6 @@ impl Machine {
         (path, mount)
     }
 
-    fn lookup(&self) -> Lookup<'_> {
-        Lookup {
-            root: &self.root,
-            host: &self.host,
-        }
-    }
-
-    /// Where the folders of these claims are. Blocks.
-    pub(super) fn places(&self, claims: &[Claim]) -> Places {
-        self.lookup().places(claims, &self.mounts())
-    }
-
     /// Where backups are that were read a moment ago: a USB disk is mounted only then. `client` is
     /// the namespace of the pod that writes them.
     pub(super) fn store(&self, storage: &Storage, client: Option<&str>) -> Store {
@@ -90,15 +64,13 @@ impl Machine {
             Storage::Folder(path) => Store::On(
                 self.folder(path)
                     .1
-                    .map(|mount| self.lookup().disks(Some(&mount)))
+                    .map(|mount| self.disks(Some(&mount)))
                     .unwrap_or_default(),
             ),
             Storage::Server(server) if storage_at(server) == Storage::Cloud => Store::Offsite,
-            Storage::Server(server) => Store::of_server(
-                server,
-                self.lookup().server(server).naming == Naming::Node,
-                client,
-            ),
+            Storage::Server(server) => {
+                Store::of_server(server, self.server(server).naming == Naming::Node, client)
+            }
             Storage::Cloud => Store::Offsite,
             Storage::Unknown => Store::On(Disks::default()),
         }

@@ -224,7 +224,7 @@ impl<'a> Index<'a> {
         data: &Data<'_>,
         found: &mut Matches<'a>,
     ) {
-        let size = data.whole().and_then(|dataset| dataset.size).unwrap_or(0);
+        let size = data.size().unwrap_or(0);
         match version.volume.as_ref().map(|volume| volume.bytes) {
             // Velero reports success for a volume whose mount it does not see.
             Some(0) if data.dataset.is_none_or(|dataset| dataset.has_data) => {

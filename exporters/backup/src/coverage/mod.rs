@@ -14,14 +14,15 @@ use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use gjallarhorn_host::mounts::Mount;
 use gjallarhorn_metrics::Snapshot;
-use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::Poll;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
+use crate::memory::warn_unless_stored;
 use crate::model::original::{Claim, Dataset};
 use crate::model::read_back::Wanted;
 use crate::model::volumes::Volumes;
@@ -50,7 +51,7 @@ mod wanted;
 pub use crate::config::coverage::Config;
 use data::Originals;
 use holdings::{Found, Holder};
-use machine::{FileSystems, Machine};
+use machine::Machine;
 use verdict::{Judge, Memory, Row};
 use wanted::FirstLists;
 
@@ -94,7 +95,7 @@ struct Known {
     datasets: Option<(Timestamp, Vec<Dataset>)>,
     /// Whether the last list of datasets has not come, or has left out a pool.
     lacks_datasets: bool,
-    file_systems: FileSystems,
+    file_systems: Vec<Mount>,
     places: lookup::Places,
     memory: Memory,
     /// The samples and when they were made; `None` if something was read since.
@@ -192,8 +193,8 @@ impl Coverage {
 
     fn list_claims(&self, now: Timestamp) -> Result<(), Failure> {
         let claims = claims::read(self.cluster.as_ref().and_then(Option::as_ref))?;
-        let file_systems = self.machine.file_systems();
-        let places = self.machine.places(&claims);
+        let file_systems = self.machine.mounts();
+        let places = self.machine.places(&claims, &file_systems);
         let mut known = lock(&self.known);
         known.places = places;
         known.claims = Some((now, claims));
@@ -208,7 +209,7 @@ impl Coverage {
                 .because("`coverage` asks for them, and this machine has no ZFS")
         };
         let mut listed = lock(&self.lister).as_mut().ok_or_else(no_zfs)?.read()?;
-        let file_systems = self.machine.file_systems();
+        let file_systems = self.machine.mounts();
         let mut known = lock(&self.known);
         known.datasets = Some((now, listed.datasets));
         known.file_systems = file_systems;
@@ -240,7 +241,7 @@ impl Coverage {
     }
 
     /// Takes the contents out of the reading of a target. Blocks.
-    pub(crate) fn find(&self, target: &str, reading: &mut Reading) -> Found {
+    pub(crate) fn find(&self, target: &str, reading: &mut Reading, volumes: &Volumes) -> Found {
         reading
             .originals
             .iter_mut()
@@ -253,15 +254,8 @@ impl Coverage {
                 ..holder.clone()
             });
         holder
-            .map(|holder| holder.find(reading, &self.machine))
+            .map(|holder| holder.find(reading, volumes, &self.machine))
             .unwrap_or_default()
-    }
-
-    /// Where a target stores its volumes. Blocks.
-    pub(crate) fn store_of(&self, target: &str, volumes: &Volumes) -> Option<disks::Store> {
-        let storage = volumes.storage.as_ref()?;
-        let holder = lock(&self.known).holders.get(target)?.clone();
-        Some(holder.store(storage, &self.machine))
     }
 
     /// Nobody misses a claim in its backup that needs none.
@@ -292,29 +286,23 @@ impl Coverage {
     }
 
     fn rows(&self, known: &mut Known, now: Timestamp) -> Vec<Row> {
-        fn current<T>(
-            list: Option<&(Timestamp, Vec<T>)>,
-            is_current: impl Fn(Timestamp) -> bool,
-        ) -> Option<&[T]> {
-            list.filter(|(read, _)| is_current(*read))
-                .map(|(_, list)| list.as_slice())
-        }
+        let is_current = |source, read: &Timestamp| self.results.is_current(source, *read, now);
+        let claims = known
+            .claims
+            .as_ref()
+            .filter(|(read, _)| is_current(CLAIMS, read));
+        let datasets = known
+            .datasets
+            .as_ref()
+            .filter(|(read, _)| is_current(DATASETS, read));
         let originals = Originals {
             host: &self.machine.host,
             file_systems: &known.file_systems,
             places: &known.places,
-            claims: current(known.claims.as_ref(), |read| {
-                self.results.is_current(CLAIMS, read, now)
-            }),
-            datasets: current(known.datasets.as_ref(), |read| {
-                self.results.is_current(DATASETS, read, now)
-            })
-            .unwrap_or_default(),
+            claims: claims.map(|(_, claims)| claims.as_slice()),
+            datasets: datasets.map_or(&[], |(_, datasets)| datasets),
         };
-        let is_old = known
-            .datasets
-            .as_ref()
-            .is_some_and(|(read, _)| !self.results.is_current(DATASETS, *read, now));
+        let is_old = known.datasets.is_some() && datasets.is_none();
         let lacks_datasets = known.lacks_datasets || is_old;
         let lasts = self.lasts.as_secs().try_into().unwrap_or(i64::MAX);
         Judge {
@@ -349,12 +337,7 @@ impl Coverage {
         if known.memory != *stored {
             stored.clone_from(&known.memory);
             drop(known);
-            if let Err(failure) = self.file.store(&*stored) {
-                tracing::warn!(
-                    error = chain(&failure),
-                    "cannot store which data had a copy"
-                );
-            }
+            warn_unless_stored(self.file.store(&*stored), "which data had a copy");
         }
     }
 

@@ -90,7 +90,7 @@ fn predecessor(
             }
         }
     }
-    let size = data.whole().and_then(|dataset| dataset.size);
+    let size = data.size();
     let bytes_now = match own.iter().max_by_key(|copy| copy.backup.finished) {
         Some(newest) => newest.bytes.max(size.unwrap_or(0)),
         // A restore may still be filling the new claim.

@@ -247,7 +247,7 @@ impl Judge<'_> {
             (State::None, main_cause(found))
         };
         let target = target.map(str::to_owned);
-        let size = data.whole().and_then(|dataset| dataset.size);
+        let size = data.size();
         Row {
             state,
             kind: data.kind(),

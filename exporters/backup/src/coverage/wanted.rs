@@ -57,7 +57,6 @@ pub(super) fn of(originals: Originals<'_>, config: &Config, covers: &[String]) -
     };
     let mounts = originals
         .file_systems
-        .mounts
         .iter()
         .map(|mount| mount.point.as_str());
     let datasets = originals

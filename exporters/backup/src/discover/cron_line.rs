@@ -5,6 +5,7 @@
 use super::script::UNREADABLE;
 use crate::parse::backup_program::{is_known, is_launcher, name};
 use crate::parse::shell;
+use crate::parse::wrapper::has;
 
 /// Words of commands that are no secret.
 const PLAIN: &str = "| || && ; . [ ] backup bzip2 cd cf compose copy create czf cjf cJf cvf cvzf czvf dbctl exec gzip pigz run save \
@@ -86,7 +87,6 @@ fn shown(command: &str) -> String {
 }
 
 fn is_harmless(word: &str, before: &str) -> bool {
-    let has = |list: &str, word| list.split(' ').any(|known| known == word);
     let is_secret = |name: &str| {
         SECRET.iter().any(|part| name.to_lowercase().contains(part))
             && !name.to_lowercase().ends_with("file")

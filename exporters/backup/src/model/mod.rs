@@ -24,6 +24,10 @@ pub use record::{Ended, Record};
 pub use schedule::Schedule;
 pub use status::{Expectation, Status};
 
+/// Clocks may differ by so much. A backup that is dated further ahead does not count until that
+/// time.
+pub(crate) const FAST_CLOCK: jiff::SignedDuration = jiff::SignedDuration::from_mins(10);
+
 /// The same moment in the model's type, which knows calendars.
 #[must_use]
 pub fn utc(now: gjallarhorn_service::Timestamp) -> jiff::Timestamp {

@@ -74,3 +74,10 @@ pub enum Usage {
     /// It is the copy of a dataset elsewhere.
     Received,
 }
+
+/// Whether this value of the annotation `gjallarhorn/backup` of a claim, or of the user property of
+/// a dataset, says that no backup is needed.
+pub(crate) fn means_scratch(value: &str) -> bool {
+    let words = ["none", "no", "false", "off", "scratch"];
+    words.contains(&value.trim().to_ascii_lowercase().as_str())
+}

@@ -218,7 +218,8 @@ pub enum Command<'w> {
     Text(String),
 }
 
-fn has(list: &str, word: &str) -> bool {
+/// Whether a list of words that are separated by spaces has this one.
+pub(crate) fn has(list: &str, word: &str) -> bool {
     list.split_whitespace().any(|known| known == word)
 }
 

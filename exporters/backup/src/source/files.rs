@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::config::Size;
 use gjallarhorn_service::{Failure, bounded};
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 use nix::sys::statvfs::statvfs;
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -43,8 +43,6 @@ const BUDGET: Budget = Budget {
 /// that the disk is free for others.
 const SLOW: Duration = Duration::from_secs(1);
 const REST: u32 = 20;
-/// Clocks may differ by so much.
-const FAST_CLOCK: SignedDuration = SignedDuration::from_mins(10);
 /// A canary holds a time.
 const CANARY_BYTES: usize = 256;
 

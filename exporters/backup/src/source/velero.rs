@@ -1,6 +1,5 @@
 //! Velero, as its objects in the cluster describe it. Nothing is read from its storage.
 
-use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind};
@@ -11,6 +10,7 @@ use serde::Deserialize;
 use super::kubernetes::{Resource, Selection, ask};
 use super::verifications::{OF_VELERO, Verifications};
 use super::{Open, Paths, Source, claims};
+use crate::memory::{expiry_file, warn_unless_stored};
 use crate::model::Reading;
 use crate::model::read_back::{Progress, ReadBack};
 use crate::model::volumes::Volumes;
@@ -69,7 +69,7 @@ impl Default for Config {
 
 impl Open for Config {
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
-        let file = crate::memory::expiry_file(&paths.state, &paths.target);
+        let file = expiry_file(&paths.state, &paths.target);
         Box::new(Reader {
             config: self.clone(),
             file,
@@ -107,12 +107,10 @@ impl Source for Reader {
             .take()
             .map_or_else(|| self.file.load_or_default("expiries"), Ok)?;
         let memory = expiry::follow(&before, &mut reading, &mut volumes, now);
-        if memory != before
-            && let Err(failure) = self.file.store(&memory)
-        {
-            tracing::warn!(
-                error = chain(&failure),
-                "cannot store when the Backups of Velero expire"
+        if memory != before {
+            warn_unless_stored(
+                self.file.store(&memory),
+                "when the Backups of Velero expire",
             );
         }
         (self.memory, self.volumes) = (Some(memory), volumes);

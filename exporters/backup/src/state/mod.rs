@@ -6,12 +6,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::model::read_back::ReadBack;
 use crate::model::volumes::Volumes;
 use crate::model::{
-    Backup, Comparison, Ended, Expectation, Gone, Item, Outcome, Reading, Record, Schedule, Status,
+    Backup, Comparison, Ended, Expectation, FAST_CLOCK, Gone, Item, Outcome, Reading, Record,
+    Schedule, Status,
 };
 
 mod plan;
@@ -20,9 +21,6 @@ mod tests;
 
 pub(crate) use plan::Plan;
 
-/// Clocks may differ by so much. A backup that is dated further ahead does not count until that
-/// time.
-const FAST_CLOCK: SignedDuration = SignedDuration::from_secs(600);
 /// An item that is not watched any more is listed for so long after it has left its source
 /// (seconds).
 const LISTED: i64 = 30 * 86_400;

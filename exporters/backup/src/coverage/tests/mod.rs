@@ -172,7 +172,9 @@ impl House {
             retired: Vec::new(),
             usual_since: None,
         };
-        let found = self.coverage.find(target, &mut reading);
+        let found = self
+            .coverage
+            .find(target, &mut reading, &Volumes::default());
         state.read(reading, &plan, at(NOW));
         state.read_back = read_back.map(Arc::new);
         self.coverage.learn(
@@ -187,9 +189,12 @@ impl House {
         let Known {
             holders, memory, ..
         } = &mut *lock(&self.coverage.known);
-        let file_systems = self.coverage.machine.file_systems();
+        let file_systems = self.coverage.machine.mounts();
         let (host, claims) = (self.coverage.machine.host.as_str(), self.claims.as_deref());
-        let places = &self.coverage.machine.places(claims.unwrap_or_default());
+        let places = &self
+            .coverage
+            .machine
+            .places(claims.unwrap_or_default(), &file_systems);
         let originals = Originals {
             host,
             places,

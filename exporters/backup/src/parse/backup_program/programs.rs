@@ -1,5 +1,7 @@
 //! The programs that make backups, and with which arguments they do.
 
+use crate::parse::wrapper::has;
+
 /// A program. Lists have spaces between their words.
 pub(super) struct Program {
     pub(super) name: &'static str,
@@ -145,11 +147,7 @@ impl Program {
         });
         let is_against = |(place, word): (usize, &&str)| {
             let counts = word.starts_with('-') || place < before_verb;
-            counts
-                && NEVER
-                    .split(' ')
-                    .chain(self.unless.split_whitespace())
-                    .any(|known| known == *word)
+            counts && (has(NEVER, word) || has(self.unless, word))
         };
         let is_meant = match self.name {
             "tar" => is_backup_of_tar(&words),

@@ -13,10 +13,8 @@ use std::collections::{BTreeSet, HashMap};
 use serde::Deserialize;
 
 use super::Metadata;
-use crate::model::original::{Claim, Volume};
+use crate::model::original::{Claim, Volume, means_scratch};
 
-/// The values of the annotation `gjallarhorn/backup` that say that no backup is needed.
-const SCRATCH: [&str; 5] = ["none", "no", "false", "off", "scratch"];
 /// The claims of these are deleted with them: ephemeral volumes, and those from which Velero copies
 /// a snapshot.
 const SHORT_LIVED: [&str; 2] = ["Pod", "DataUpload"];
@@ -202,11 +200,7 @@ impl PersistentVolumeClaim {
             .backup
             .as_ref()
             .or_else(|| volume?.metadata.annotations.backup.as_ref());
-        let is_marked = word.is_some_and(|word| {
-            SCRATCH
-                .iter()
-                .any(|known| word.trim().eq_ignore_ascii_case(known))
-        });
+        let is_marked = word.is_some_and(|word| means_scratch(word));
         Claim {
             name: self.metadata.full_name(),
             uid: uid.clone(),

@@ -6,13 +6,12 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use gjallarhorn_service::FailureKind;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{Metadata, short};
+use super::{Metadata, checked_schedule, short};
 use crate::model::schedule::{ScheduleError, time_zone};
 use crate::model::{Backup, Gone, Item, Outcome, Reading, Schedule};
 use crate::parse::backup_program;
@@ -133,23 +132,17 @@ pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
     };
     for cronjob in cronjobs {
         let name = cronjob.metadata.full_name();
-        let schedule = cronjob.schedule(zone).map_err(|error| {
-            reading.leave_out(
-                FailureKind::Malformed,
-                format!("the times of the CronJob {name}: {error}"),
-            );
-        });
-        if schedule == Ok(Schedule::Unscheduled) {
-            reading.notes.push(format!(
-                "No day matches the times of the CronJob {name}: `{}`.",
-                cronjob.spec.schedule
-            ));
-        }
+        let schedule = checked_schedule(
+            cronjob.schedule(zone),
+            &format!("CronJob {name}"),
+            &cronjob.spec.schedule,
+            &mut reading,
+        );
         let jobs = owned
             .get(cronjob.metadata.uid.as_str())
             .map_or(&[][..], Vec::as_slice);
         let item = Item {
-            schedule: schedule.ok(),
+            schedule,
             paused: cronjob.spec.suspend,
             ..cronjob.item(jobs)
         };

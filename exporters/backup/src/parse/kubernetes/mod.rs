@@ -3,9 +3,13 @@
 //! The structs hold the fields that are used and no others: an object of a few kilobytes becomes a
 //! few hundred bytes.
 
+use gjallarhorn_service::FailureKind;
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
+
+use crate::model::schedule::ScheduleError;
+use crate::model::{Reading, Schedule};
 
 pub mod claims;
 pub mod cronjobs;
@@ -145,6 +149,33 @@ fn short(message: &str) -> String {
         .take(MESSAGE_CHARACTERS)
         .map(|letter| if letter.is_control() { ' ' } else { letter })
         .collect()
+}
+
+/// Tells `reading` if the times `text` of an object could not be parsed, or never come.
+fn checked_schedule(
+    parsed: Result<Schedule, ScheduleError>,
+    object: &str,
+    text: &str,
+    reading: &mut Reading,
+) -> Option<Schedule> {
+    match &parsed {
+        Err(error) => reading.leave_out(
+            FailureKind::Malformed,
+            format!("the times of the {object}: {error}"),
+        ),
+        Ok(Schedule::Unscheduled) => reading.notes.push(format!(
+            "No day matches the times of the {object}: `{text}`."
+        )),
+        Ok(_) => {}
+    }
+    parsed.ok()
+}
+
+/// Whether Kubernetes could have made this part of a name at random
+/// (`k8s.io/apimachinery/pkg/util/rand`).
+pub(crate) fn is_random(text: &str) -> bool {
+    text.chars()
+        .all(|letter| "bcdfghjklmnpqrstvwxz2456789".contains(letter))
 }
 
 /// Go writes a list that was never filled as `null`.

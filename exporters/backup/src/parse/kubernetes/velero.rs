@@ -15,7 +15,7 @@ use jiff::tz::TimeZone;
 use serde::Deserialize;
 
 use super::claims::PersistentVolumeClaim;
-use super::{Metadata, short};
+use super::{Metadata, checked_schedule, short};
 use crate::model::volumes::Volumes;
 use crate::model::{self, Gone, Item, Reading};
 
@@ -184,28 +184,21 @@ impl Installation {
 impl Schedule {
     fn item(&self, reading: &mut Reading) -> Item {
         let name = &self.metadata.name;
-        // Velero reads them by the clock of its container, which is set to UTC.
-        let schedule =
-            model::Schedule::of_kubernetes(&self.spec.schedule, &TimeZone::UTC).map_err(|error| {
-                reading.leave_out(
-                    FailureKind::Malformed,
-                    format!("the times of the Schedule {name}: {error}"),
-                );
-            });
         if let Some(error) = self.status.validation_errors.iter().flatten().next() {
             reading.notes.push(format!(
                 "Velero refuses the Schedule {name} and starts no backup: {}",
                 short(error)
             ));
         }
-        if schedule == Ok(model::Schedule::Unscheduled) {
-            reading.notes.push(format!(
-                "No day matches the times of the Schedule {name}: `{}`.",
-                self.spec.schedule
-            ));
-        }
+        // Velero reads the times by the clock of its container, which is set to UTC.
+        let parsed = model::Schedule::of_kubernetes(&self.spec.schedule, &TimeZone::UTC);
         Item {
-            schedule: schedule.ok(),
+            schedule: checked_schedule(
+                parsed,
+                &format!("Schedule {name}"),
+                &self.spec.schedule,
+                reading,
+            ),
             paused: self.spec.paused,
             ..Item::default()
         }

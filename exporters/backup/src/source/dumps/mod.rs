@@ -7,7 +7,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::text;
 use gjallarhorn_text::is_digits;
@@ -15,7 +14,8 @@ use jiff::Timestamp;
 
 use super::Paths;
 use crate::history;
-use crate::model::{Backup, Item, Outcome, Reading};
+use crate::memory::warn_unless_stored;
+use crate::model::{Backup, FAST_CLOCK, Item, Outcome, Reading};
 use crate::parse::file_name::{holds_nothing, is_dump, is_incremental, signed};
 use crate::parse::series_name::SeriesName;
 
@@ -30,8 +30,6 @@ use writing::Writing;
 
 /// Layout of the state file.
 const VERSION: u32 = 1;
-/// Clocks may differ by so much (seconds).
-const FAST_CLOCK: i64 = 600;
 /// So many names are shown in a note.
 const NAMED: usize = 3;
 const NOTHING_IN: &str = "there is nothing in";
@@ -114,8 +112,9 @@ impl Dumps {
     /// The reading of a target that has these files at `now`.
     pub(super) fn reading(&mut self, dumps: Vec<Dump>, now: Timestamp) -> Reading {
         let mut dumps = whole(dumps);
-        let ahead = dumps
-            .split_off(dumps.partition_point(|dump| dump.time <= now.as_second() + FAST_CLOCK));
+        let ahead = dumps.split_off(
+            dumps.partition_point(|dump| dump.time <= now.as_second() + FAST_CLOCK.as_secs()),
+        );
         let unfinished = self.writing.leave_out(&mut dumps, now);
         let file = &self.file;
         let memory = self
@@ -123,13 +122,8 @@ impl Dumps {
             .get_or_insert_with(|| file.load_or_default("series of dumps").unwrap_or_default());
         let before = memory.clone();
         let regular = memory.update(&dumps, now.as_second());
-        if *memory != before
-            && let Err(failure) = file.store(memory)
-        {
-            tracing::warn!(
-                error = chain(&failure),
-                "cannot store which dumps come regularly"
-            );
+        if *memory != before {
+            warn_unless_stored(file.store(memory), "which dumps come regularly");
         }
         let mut reading = match regular.is_empty() {
             true => Reading::of_one(each(&dumps)),

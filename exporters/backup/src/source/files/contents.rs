@@ -7,8 +7,9 @@ use std::path::Path;
 use gjallarhorn_service::failure::chain;
 use jiff::{SignedDuration, Timestamp};
 
+use super::modified;
 use super::walk::{Budget, walk};
-use super::{FAST_CLOCK, modified};
+use crate::model::FAST_CLOCK;
 use crate::parse::dated_name::Period;
 use crate::parse::file_name::{holds_nothing, is_dump, is_no_backup};
 use crate::source::dumps::Dump;

@@ -6,9 +6,9 @@ use std::path::Path;
 use gjallarhorn_service::Failure;
 use jiff::Timestamp;
 
+use super::modified;
 use super::walk::{Budget, walk};
-use super::{FAST_CLOCK, modified};
-use crate::model::{Backup, Item, Outcome, Reading};
+use crate::model::{Backup, FAST_CLOCK, Item, Outcome, Reading};
 use crate::parse::file_name::{is_companion, is_unfinished};
 
 /// Reads a tree. The reading is blank if it has no file at all.

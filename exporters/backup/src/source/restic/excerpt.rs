@@ -2,14 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
-use crate::model::{Backup, Comparison, Item};
+use crate::model::{Backup, Comparison, FAST_CLOCK, Item};
 
 /// So many of the newest backups are handed over, and at least so many of the newest good ones.
 const NEWEST: usize = 12;
-/// A backup that is dated further ahead does not count yet.
-const FAST_CLOCK: SignedDuration = SignedDuration::from_secs(600);
 
 /// Whether the time of a backup has come.
 pub(super) fn is_past(backup: &Backup, now: Timestamp) -> bool {

@@ -4,10 +4,9 @@
 use std::collections::BTreeMap;
 
 use super::snapshots::{Groups, Series};
+use crate::parse::kubernetes::is_random;
 use crate::parse::restic::{Group, GroupBy};
 
-/// The characters that Kubernetes uses for the ends of names (`k8s.io/apimachinery/pkg/util/rand`).
-const RANDOM: &str = "bcdfghjklmnpqrstvwxz2456789";
 /// Kubernetes cuts a name before its random end, so that it has no more characters.
 const LONGEST: usize = 63;
 
@@ -22,7 +21,6 @@ pub(super) struct Generated {
 }
 
 pub(super) fn generated(host: &str) -> Option<Generated> {
-    let is_random = |text: &str| text.chars().all(|letter| RANDOM.contains(letter));
     let pod = |name: &str, is_one_run| {
         Some(Generated {
             pattern: format!("{name}-*"),

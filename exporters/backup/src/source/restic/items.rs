@@ -10,7 +10,7 @@ use super::grouping::{self, Grouped};
 use super::locks::Locks;
 use super::read_back::Proofs;
 use super::replaced::{self, Holds};
-use super::snapshots::{Groups, Series, Stored};
+use super::snapshots::{Groups, Series, Stored, last_start};
 use super::{excerpt, hosts, paths};
 use crate::model::{Backup, Item, Part, Parts, Reading};
 use crate::parse::restic::{Group, GroupBy};
@@ -39,7 +39,7 @@ pub(super) fn reading(
     groups.retain(|group, series| match newer.get(group) {
         // A job that still runs, and stores nothing, stays.
         Some((holds, other)) => {
-            *holds != Holds::Yes || last_time(series) >= last_time(&good_ones[other])
+            *holds != Holds::Yes || last_start(series) >= last_start(&good_ones[other])
         }
         None => {
             good_ones.contains_key(group)
@@ -48,7 +48,7 @@ pub(super) fn reading(
     });
     notes.extend(grouping::advice(
         &groups,
-        config.group_by.unwrap_or(GroupBy::USUAL),
+        config.keys.group_by.unwrap_or(GroupBy::USUAL),
     ));
     let ended = groups.iter().filter(|(_, series)| is_quiet(series, now));
     let kept = ended.clone().filter_map(|(group, _)| {
@@ -157,11 +157,7 @@ fn may_skip_unchanged(series: &Series) -> bool {
 }
 
 fn is_quiet(series: &Series, now: Timestamp) -> bool {
-    last_time(series).is_some_and(|last| now.duration_since(last) > QUIET)
-}
-
-fn last_time(series: &Series) -> Option<Timestamp> {
-    series.last().map(|last| last.started)
+    last_start(series).is_some_and(|last| now.duration_since(last) > QUIET)
 }
 
 fn part(path: &str, has_data: Option<bool>) -> (String, Part) {
@@ -229,7 +225,7 @@ fn item(
     };
     Item {
         sizes_vary: paths::take_turns(&good),
-        contents: paths::contents(&good, &config.repository.storage(), proofs),
+        contents: paths::contents(&good, &config.keys.repository.storage(), proofs),
         ..excerpt::item(series.iter().map(backup).collect(), now)
     }
 }

@@ -104,7 +104,7 @@ impl Source for Restic {
     }
 
     fn look_for(&mut self, wanted: &dyn Fn() -> Wanted) {
-        self.wanted = self.config.password_file.is_some().then(wanted);
+        self.wanted = self.config.keys.password_file.is_some().then(wanted);
     }
 
     fn take_read_back(&mut self) -> Option<ReadBack> {
@@ -132,7 +132,7 @@ impl Restic {
     fn new(config: Config, store: Box<dyn Store>, paths: &Paths) -> Restic {
         let keys = |file| Keys::new(file, config.location());
         Restic {
-            keys: config.password_file.clone().map(keys),
+            keys: config.keys.password_file.clone().map(keys),
             reader: Reader::new(&config, paths),
             wanted: None,
             found: None,
@@ -150,7 +150,7 @@ impl Restic {
             .iter()
             .filter(|stored| self.config.wants(&stored.origin))
             .collect();
-        let grouped = grouping::group(&chosen, self.config.group_by)?;
+        let grouped = grouping::group(&chosen, self.config.keys.group_by)?;
         if let Some((wanted, keys)) = self.wanted.take().zip(self.keys.as_mut()) {
             let good = items::good_ones(grouped.groups.iter().chain(&grouped.extra), now);
             self.found = Some(self.reader.update(

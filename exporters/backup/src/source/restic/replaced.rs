@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::read_back::Proofs;
-use super::snapshots::{Groups, Stored};
+use super::snapshots::{Groups, Stored, last_start};
 use crate::parse::restic::Group;
 use crate::parse::restic::group::root_of;
 
@@ -27,7 +27,6 @@ pub(super) fn find<'a>(
     groups: &'a Groups,
     proofs: &Proofs,
 ) -> BTreeMap<&'a Group, (Holds, &'a Group)> {
-    let last_start = |series: &[&Stored]| series.last().map(|last| last.started);
     let mut replaced = BTreeMap::new();
     for (group, old) in groups {
         let mut successors = Vec::new();

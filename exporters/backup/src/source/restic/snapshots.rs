@@ -63,6 +63,11 @@ struct Shared {
     origins: BTreeSet<Arc<Origin>>,
 }
 
+/// When the newest of a series began.
+pub(super) fn last_start(series: &[&Stored]) -> Option<Timestamp> {
+    series.last().map(|last| last.started)
+}
+
 impl Origin {
     pub(super) fn excludes(&self) -> Excludes {
         // `restic rewrite` takes files out, and does not note which.

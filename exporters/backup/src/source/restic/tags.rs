@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use super::snapshots::{Groups, Series, Stored, alternate};
+use super::snapshots::{Groups, Series, Stored, alternate, last_start};
 use crate::parse::restic::GroupBy;
 
 /// With more sets of tags, they are no names of jobs.
@@ -54,12 +54,10 @@ pub(super) fn split(groups: Groups<'_>) -> (Groups<'_>, Groups<'_>) {
             tags: true,
             ..GroupBy::USUAL
         };
-        let named = |tagged: Tagged<'_>| by.group(group.host(), group.paths(), &tagged.tags);
         for (list, groups) in [(jobs, &mut split), (unclear, &mut others)] {
-            for mut tagged in list {
-                let mut series = std::mem::take(&mut tagged.series);
+            for Tagged { tags, mut series } in list {
                 series.sort_by_key(|stored| stored.started);
-                groups.insert(named(tagged), series);
+                groups.insert(by.group(group.host(), group.paths(), &tags), series);
             }
         }
     }
@@ -133,8 +131,7 @@ fn letters(tag: &str) -> impl Iterator<Item = char> {
 /// Whether the last two of the series that ended first both differ by more than a fifth from the
 /// other's snapshots around them.
 fn sizes_differ(one: &Series, other: &Series) -> bool {
-    let end = |series: &Series| series.last().map(|stored| stored.started);
-    let (mut ended, mut other) = if end(one) < end(other) {
+    let (mut ended, mut other) = if last_start(one) < last_start(other) {
         (one.clone(), other.clone())
     } else {
         (other.clone(), one.clone())

@@ -6,11 +6,8 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::model::Reading;
 use crate::model::volumes::{Expiries, Volumes};
-
-/// The clock of Velero may be ahead by so many seconds.
-const FAST_CLOCK: i64 = 600;
+use crate::model::{FAST_CLOCK, Reading};
 
 /// What is remembered, by item.
 pub(super) type Memory = BTreeMap<String, Remembered>;
@@ -41,8 +38,10 @@ pub(super) fn follow(
             .backups
             .iter()
             .filter(|(backup, _)| !backups.contains_key(*backup));
-        let were_due = gone
-            .map(|(_, expires)| expires.is_some_and(|time| time <= now.as_second() + FAST_CLOCK));
+        // The clock of Velero may be ahead.
+        let were_due = gone.map(|(_, expires)| {
+            expires.is_some_and(|time| time <= now.as_second() + FAST_CLOCK.as_secs())
+        });
         let has_expired = were_due.min().unwrap_or(before.has_expired);
         // The last success stays, so that the next Backup is due at its time.
         item.is_runs = has_expired;

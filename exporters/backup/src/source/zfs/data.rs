@@ -12,6 +12,7 @@ use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::source::datasets::Datasets;
 
 use super::tree::Tree;
+use crate::model::original::means_scratch;
 
 /// The objects of a new file system: its root folder, and five that ZFS needs.
 const OWN_OBJECTS: u64 = 6;
@@ -67,16 +68,9 @@ impl Counts {
 /// Whether a dataset needs no backup: its user property says so, or it has none and is swap or a
 /// layer of a container image.
 pub(crate) fn is_scratch(name: &str, properties: &Properties) -> bool {
-    match properties
-        .backup
-        .as_deref()
-        .map(str::to_ascii_lowercase)
-        .as_deref()
-        .map(str::trim)
-    {
-        Some("none" | "no" | "false" | "off" | "scratch") => true,
+    match properties.backup.as_deref().map(str::trim) {
         Some("" | "-") | None => is_swap(name, properties) || is_layer(name, properties),
-        Some(_) => false,
+        Some(value) => means_scratch(value),
     }
 }
 

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use gjallarhorn_service::Failure;
-use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_zfs::source::datasets::Datasets;
 use jiff::Timestamp;
@@ -11,6 +10,7 @@ use jiff::Timestamp;
 use super::scrub::Scrubs;
 use super::target::Known;
 use super::{Config, tree};
+use crate::memory::warn_unless_stored;
 use crate::model::Reading;
 use crate::model::read_back::ReadBack;
 use crate::source::Source;
@@ -76,13 +76,8 @@ impl Reader {
         };
         let scrubs = self.scrubs.insert(before.clone());
         let found = scrubs.update(&pool, &self.known.held, now);
-        if *scrubs != before
-            && let Err(failure) = self.file.store(scrubs)
-        {
-            tracing::warn!(
-                error = chain(&failure),
-                "cannot store which snapshots were scrubbed"
-            );
+        if *scrubs != before {
+            warn_unless_stored(self.file.store(scrubs), "which snapshots were scrubbed");
         }
         Ok(Some(found))
     }

@@ -1,5 +1,7 @@
 //! Every state that a CronJob can be in, on the objects of `fixtures/kubernetes`.
 
+use gjallarhorn_service::FailureKind;
+
 use super::super::page;
 use super::*;
 

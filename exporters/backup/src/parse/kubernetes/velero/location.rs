@@ -34,11 +34,12 @@ struct Config {
     s3_url: Option<String>,
 }
 
+/// A BackupRepository has the same.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Status {
     pub(super) phase: String,
-    message: String,
+    pub(super) message: String,
 }
 
 impl Location {

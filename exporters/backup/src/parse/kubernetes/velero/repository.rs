@@ -5,6 +5,7 @@ use jiff::Timestamp;
 use serde::Deserialize;
 
 use super::super::short;
+use super::location::Status;
 
 #[derive(Debug, Deserialize)]
 pub(crate) struct Repository {
@@ -37,13 +38,6 @@ struct Spec {
     volume_namespace: String,
     backup_storage_location: String,
     repository_type: String,
-}
-
-#[derive(Debug, Default, Deserialize)]
-#[serde(default)]
-struct Status {
-    phase: String,
-    message: String,
 }
 
 impl Repository {

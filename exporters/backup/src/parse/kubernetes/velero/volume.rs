@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use jiff::Timestamp;
 use serde::Deserialize;
 
-use super::super::{Metadata, short};
+use super::super::{Metadata, is_random, short};
 use super::unknown_phase;
 use crate::model::Reading;
 
@@ -21,8 +21,6 @@ const PHASES: [&str; 9] = [
     "Failed",
     "Completed",
 ];
-/// Kubernetes makes the random parts of names of these.
-const RANDOM_LETTERS: &str = "bcdfghjklmnpqrstvwxz2456789";
 
 /// A PodVolumeBackup or a DataUpload: the copy of one volume.
 #[derive(Debug, Deserialize)]
@@ -200,10 +198,9 @@ impl Volume {
 
     /// The name of the pod without its random parts, which replicas have in common.
     pub(super) fn workload(&self) -> &str {
-        let is_random =
-            |end: &str| end.len() >= 5 && end.chars().all(|letter| RANDOM_LETTERS.contains(letter));
+        let is_added = |end: &str| end.len() >= 5 && is_random(end);
         let mut name = self.spec.pod.name.as_str();
-        while let Some((start, _)) = name.rsplit_once('-').filter(|(_, end)| is_random(end)) {
+        while let Some((start, _)) = name.rsplit_once('-').filter(|(_, end)| is_added(end)) {
             name = start;
         }
         name

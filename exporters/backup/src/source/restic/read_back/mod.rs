@@ -268,12 +268,10 @@ impl Reader {
     }
 
     fn store(&mut self) {
-        if self.stored.as_ref() != Some(&self.proofs)
-            && let Err(failure) = self.file.store(self.stored.insert(self.proofs.clone()))
-        {
-            tracing::warn!(
-                error = chain(&failure),
-                "cannot store what was read back, it is read again after a restart"
+        if self.stored.as_ref() != Some(&self.proofs) {
+            memory::warn_unless_stored(
+                self.file.store(self.stored.insert(self.proofs.clone())),
+                "what was read back, it is read again after a restart",
             );
         }
     }
