@@ -129,11 +129,7 @@ pub fn ask_as_member(
     address: SocketAddr,
     query: &str,
 ) -> Option<Vec<u8>> {
-    let microk8s = Microk8s::new(root);
-    let microk8s = config
-        .backend_folder
-        .iter()
-        .fold(microk8s, |microk8s, folder| microk8s.with_backend(folder));
+    let microk8s = Microk8s::configured(config, root);
     let mut discovery = Discovery::new(10 * config.deadline.get()).ok()?;
     discovery.set_secret(
         IdentityFiles::new(&microk8s.backend())

@@ -74,8 +74,8 @@ fn member_counts(
         labels,
         is_dqlite.then(|| status.ha_reported()),
     );
-    out.push(&f::VOTERS, labels, status.voters.len() as u64);
-    out.push(&f::SIZE, labels, status.quorum_size() as u64);
+    out.push(&f::VOTERS, labels, status.voters.len());
+    out.push(&f::SIZE, labels, status.quorum_size());
     for role in Role::ALL
         .iter()
         .filter(|role| is_dqlite || **role != Role::Spare)
@@ -83,11 +83,9 @@ fn member_counts(
         out.push(
             &f::MEMBERS,
             [cluster, backend, kind.role_word(*role)],
-            status.view.with_role(*role).count() as u64,
+            status.view.with_role(*role).count(),
         );
-        let online = status
-            .members_online
-            .map(|online| online[*role as usize] as u64);
+        let online = status.members_online.map(|online| online[*role as usize]);
         out.push_some(
             &f::MEMBERS_ONLINE,
             [cluster, backend, kind.role_word(*role)],
@@ -97,10 +95,7 @@ fn member_counts(
     out.push_some(
         &f::STANDBY_SHORTAGE,
         labels,
-        status
-            .standby_shortage()
-            .filter(|_| is_dqlite)
-            .map(|count| count as u64),
+        status.standby_shortage().filter(|_| is_dqlite),
     );
 }
 
@@ -130,39 +125,29 @@ fn members(assessment: &Assessment, [cluster, backend]: [&str; 2], out: &mut Sna
     }
 }
 
-fn redundancy(status: &ClusterStatus, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
-    let labels = [cluster, backend];
+fn redundancy(status: &ClusterStatus, labels: [&str; 2], out: &mut SnapshotBuilder) {
     let Some(redundancy) = status.redundancy else {
         return;
     };
     out.push_some(&f::HA, labels, status.ha());
-    out.push(&f::VOTERS_ONLINE, labels, redundancy.voters_online as u64);
-    out.push(
-        &f::VOTERS_EFFECTIVE,
-        labels,
-        redundancy.voters_effective as u64,
-    );
+    out.push(&f::VOTERS_ONLINE, labels, redundancy.voters_online);
+    out.push(&f::VOTERS_EFFECTIVE, labels, redundancy.voters_effective);
     out.push(&f::MARGIN, labels, redundancy.margin);
     out.push(
         &f::FAILURES_TOLERABLE,
         labels,
-        redundancy.failures_tolerable as u64,
+        redundancy.failures_tolerable,
     );
     out.push(
         &f::FAILURES_TOLERABLE_SEQUENTIAL,
         labels,
-        redundancy.failures_tolerable_sequential as u64,
+        redundancy.failures_tolerable_sequential,
     );
 }
 
-fn failure_domains(
-    status: &ClusterStatus,
-    [cluster, backend]: [&str; 2],
-    out: &mut SnapshotBuilder,
-) {
-    let labels = [cluster, backend];
+fn failure_domains(status: &ClusterStatus, labels: [&str; 2], out: &mut SnapshotBuilder) {
     if let Some(domains) = status.failure_domains {
-        out.push(&f::FAILURE_DOMAINS, labels, domains.count as u64);
+        out.push(&f::FAILURE_DOMAINS, labels, domains.count);
         out.push_some(&f::DOMAIN_LOSS_TOLERABLE, labels, domains.loss_tolerable);
     }
 }
@@ -186,12 +171,8 @@ fn leader(assessment: &Assessment, [cluster, backend]: [&str; 2], out: &mut Snap
         return;
     }
     out.push(&f::LEADER_CONFIRMED, labels, view.leader.is_some());
-    out.push(
-        &f::LEADERS_CLAIMED,
-        labels,
-        view.leaders_claimed.len() as u64,
-    );
-    out.push(&f::LEADERS_NAMED, labels, view.leaders_named.len() as u64);
+    out.push(&f::LEADERS_CLAIMED, labels, view.leaders_claimed.len());
+    out.push(&f::LEADERS_NAMED, labels, view.leaders_named.len());
     if let Some(leader) = &view.leader {
         let node = assessment.input.names.name_of(&leader.address);
         out.push(
@@ -253,7 +234,7 @@ pub(crate) fn peers(readings: &Readings, assessment: &Assessment, cluster: &str)
             voter.map(|(_, status)| status.stays_behind()),
         );
     }
-    for result in readings.probes.iter().flat_map(|reading| &reading.value) {
+    for result in readings.probe_results() {
         let node = assessment.input.names.name_of(&result.address);
         times_and_failures(
             result,

@@ -41,6 +41,7 @@ use etcd::EtcdReadings;
 pub(crate) use kubernetes::{KUBERNETES_INTERVAL, KubernetesReadings};
 use log_sync::LogSync;
 pub(crate) use max_rtt::MaxRtt;
+pub(crate) use model_input::milliseconds;
 pub(crate) use workers::{Workers, is_host_name};
 
 /// The least time for which a reading is used.
@@ -63,11 +64,13 @@ pub(crate) struct Reading<T> {
     pub(crate) value: T,
 }
 
-impl<T> Reading<T> {
-    /// Whether it may still be used at `now`, given how often it is repeated.
-    pub(crate) fn is_current(&self, now: Timestamp, interval: Duration) -> bool {
-        now.since(self.taken) <= max_age(interval)
-    }
+/// The reading, if it may still be used at `now`, given how often it is repeated.
+fn current<T>(
+    reading: Option<&Reading<T>>,
+    now: Timestamp,
+    interval: Duration,
+) -> Option<&Reading<T>> {
+    reading.filter(|reading| now.since(reading.taken) <= max_age(interval))
 }
 
 /// The URL of another exporter, and its report or why there is none.
@@ -185,9 +188,8 @@ impl Readings {
     /// The kind of this node.
     pub(crate) fn kind(&self) -> NodeKind {
         let of_files = self
-            .files
-            .as_ref()
-            .map(|reading| reading.value.kind)
+            .node_files()
+            .map(|files| files.kind)
             .unwrap_or_default();
         if self.etcd.is_without_microk8s {
             NodeKind::Etcd
@@ -196,11 +198,31 @@ impl Readings {
         }
     }
 
+    /// MicroK8s' files as they were read last.
+    pub(crate) fn node_files(&self) -> Option<&NodeFiles> {
+        self.files.as_ref().map(|reading| &reading.value)
+    }
+
+    /// The members in `cluster.yaml`.
+    fn listed_members(&self) -> Option<&[Member]> {
+        Some(&self.node_files()?.cluster_yaml.as_ref().ok()?.members)
+    }
+
+    /// The results of the last round of probes, however old it is.
+    pub(crate) fn probe_results(&self) -> impl Iterator<Item = &ProbeResult> {
+        self.probes.iter().flat_map(|reading| &reading.value)
+    }
+
+    /// The one of them for `address`.
+    pub(crate) fn probe_of(&self, address: &str) -> Option<&ProbeResult> {
+        self.probe_results()
+            .find(|result| result.address == address)
+    }
+
     /// The name of this host.
     fn host(&self) -> Option<&String> {
-        self.files
-            .as_ref()
-            .and_then(|reading| reading.value.host.as_ref().ok())
+        self.node_files()
+            .and_then(|files| files.host.as_ref().ok())
             .or(self.etcd.host.as_ref())
     }
 
@@ -315,8 +337,7 @@ impl Readings {
         let Some(own) = self.own_address() else {
             return;
         };
-        let mut results = self.probes.iter().flat_map(|reading| &reading.value);
-        let Some(result) = results.find(|result| result.address == own) else {
+        let Some(result) = self.probe_of(&own) else {
             return;
         };
         let contact = Contact::of(&result.outcome);
@@ -345,11 +366,7 @@ impl Readings {
         let of_leader = |report: &&ExporterReport| {
             report.cluster == config.cluster && report.address.as_ref() == Some(&leader.address)
         };
-        let report = reports
-            .value
-            .iter()
-            .filter_map(|(_, report)| report.as_ref().ok())
-            .find(of_leader);
+        let report = self.last_reports().find(of_leader);
         if let Some(disk) = report
             .and_then(|report| report.disk)
             .filter(|disk| disk.is_new)
@@ -370,8 +387,10 @@ impl Readings {
     /// approved. A member that does not answer is down already.
     pub(crate) fn approve_stop(&mut self, address: &str, now: Timestamp) {
         self.kubernetes.approve_stop(address, now);
-        let mut results = self.probes.iter().flat_map(|reading| &reading.value);
-        if results.any(|result| result.address == address && result.outcome.is_ok()) {
+        if self
+            .probe_results()
+            .any(|result| result.address == address && result.outcome.is_ok())
+        {
             self.approved_stops.add(address, now);
         }
     }
@@ -441,24 +460,10 @@ impl Readings {
         let mut all: BTreeSet<String> = config.peers.iter().cloned().collect();
         all.extend(self.members.iter().cloned());
         all.extend(self.last_answers.keys().cloned());
-        if let Some(files) = &self.files {
-            all.extend(
-                files
-                    .value
-                    .info
-                    .as_ref()
-                    .ok()
-                    .map(|info| info.address.clone()),
-            );
-            let members = files
-                .value
-                .cluster_yaml
-                .as_ref()
-                .ok()
-                .into_iter()
-                .flat_map(|file| &file.members);
-            all.extend(members.map(|member| member.address.clone()));
-        }
+        let info = self.node_files().and_then(|files| files.info.as_ref().ok());
+        all.extend(info.map(|info| info.address.clone()));
+        let listed = self.listed_members().unwrap_or_default();
+        all.extend(listed.iter().map(|member| member.address.clone()));
         all.retain(|address| !address.is_empty());
         all
     }
@@ -468,13 +473,7 @@ impl Readings {
         if self.kind() == NodeKind::Etcd {
             return self.etcd.own.clone();
         }
-        self.files
-            .as_ref()?
-            .value
-            .info
-            .as_ref()
-            .ok()
-            .map(|info| info.address.clone())
+        Some(self.node_files()?.info.as_ref().ok()?.address.clone())
     }
 
     /// The status of the cluster at `now`.

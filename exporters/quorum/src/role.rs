@@ -28,7 +28,7 @@ use crate::config::Config;
 use crate::labels::ETCD;
 use crate::model::node_names::NodeNames;
 use crate::observe;
-use crate::readings::{ApprovedStops, Assessment, Readings, max_age};
+use crate::readings::{ApprovedStops, Assessment, Readings, max_age, milliseconds};
 use crate::source::etcd::access;
 use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::{self, ExporterReport, OLDEST_VERSION, VERSION};
@@ -90,11 +90,7 @@ impl Quorum {
         state: &Path,
         health: &Health,
     ) -> Result<Quorum, Failure> {
-        let microk8s = Microk8s::new(root);
-        let microk8s = match &config.backend_folder {
-            Some(folder) => microk8s.with_backend(folder),
-            None => microk8s,
-        };
+        let microk8s = Microk8s::configured(config, root);
         let (state, saved) = StateStore::load(state, root)?;
         let approved = saved.approved.into_iter();
         let approved = approved.map(|(address, at)| {
@@ -315,12 +311,10 @@ impl Shared {
     /// Writes the state file if its content changed. Blocks.
     fn save_state(&self) {
         let readings = lock(&self.readings);
-        let milliseconds =
-            |at: &Timestamp| u64::try_from(at.monotonic.as_millis()).unwrap_or(u64::MAX);
         let approved = readings
             .approved_stops()
             .all()
-            .map(|(address, at)| (address.clone(), milliseconds(at)));
+            .map(|(address, at)| (address.clone(), milliseconds(at.monotonic)));
         let state = SavedState {
             was_full: readings.disk_was_full(),
             approved: approved.collect(),

@@ -151,11 +151,13 @@ pub fn snap_version(text: &str) -> Result<String, Malformed> {
 /// name one.
 #[must_use]
 pub fn storage_dir(arguments: &str, snap_data: &str) -> Option<String> {
-    Some(
-        flag(arguments, "--storage-dir")?
-            .replace("${SNAP_DATA}", snap_data)
-            .replace("$SNAP_DATA", snap_data),
-    )
+    expanded_flag(arguments, "--storage-dir", snap_data)
+}
+
+/// The value of a [`flag`], with `snap_data` in place of the variable `SNAP_DATA`.
+pub(crate) fn expanded_flag(arguments: &str, name: &str, snap_data: &str) -> Option<String> {
+    let value = flag(arguments, name)?.replace("${SNAP_DATA}", snap_data);
+    Some(value.replace("$SNAP_DATA", snap_data))
 }
 
 /// The last value of a flag in a file of the folder `args`, without quotes.

@@ -1,11 +1,10 @@
 //! Why a member does not answer. Only the exporter on its host can know, from its files.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
 
-use super::{Reading, Readings};
+use super::{Readings, current};
 use crate::config::Config;
 use crate::labels::{DownCause, FILES_DAMAGED, PeerFailure};
 use crate::model::NodeKind;
@@ -50,30 +49,18 @@ impl Cause {
     }
 }
 
-/// The value of a reading, unless it is too old to explain anything.
-fn current<T>(reading: Option<&Reading<T>>, now: Timestamp, interval: Duration) -> Option<&T> {
-    let reading = reading?;
-    reading.is_current(now, interval).then_some(&reading.value)
-}
-
 impl Readings {
     /// Whether this node's dqlite answered the last probe; `None` if it was not probed.
     pub(crate) fn own_answer(&self) -> Option<Result<(), PeerFailure>> {
-        let own = self.own_address()?;
-        let result = self
-            .probes
-            .as_ref()?
-            .value
-            .iter()
-            .find(|result| result.address == own)?;
+        let result = self.probe_of(&self.own_address()?)?;
         Some(super::model_input::peer(result).answer.map(drop))
     }
 
     /// What keeps this node's dqlite from answering; `None` if it answers, or if nothing is known
     /// that would.
     pub(super) fn own_down_cause(&self, now: Timestamp, config: &Config) -> Option<Cause> {
-        let files = current(self.files.as_ref(), now, config.files_interval.get())?;
-        let probes = current(self.probes.as_ref(), now, config.interval.get())?;
+        let files = &current(self.files.as_ref(), now, config.files_interval.get())?.value;
+        let probes = &current(self.probes.as_ref(), now, config.interval.get())?.value;
         let own = self.own_address()?;
         let is_down = probes
             .iter()
@@ -83,7 +70,7 @@ impl Readings {
         }
         // The other causes can be named even if the data directory cannot be read.
         let store = current(self.store.as_ref(), now, config.disk_interval.get());
-        let free = store.and_then(|store| Some(store.space.as_ref().ok()?.free_for_root));
+        let free = store.and_then(|store| Some(store.value.space.as_ref().ok()?.free_for_root));
         let has_lock = |lock| matches!(&files.locks, Ok(locks) if locks.contains(&lock));
         let has_expired = match files
             .certificates
@@ -95,7 +82,7 @@ impl Readings {
         };
         let cause = DownCause::ALL.iter().copied().find(|cause| match cause {
             DownCause::AddressChanged => files.address_local == Some(false),
-            DownCause::LogGap => store.is_some_and(|store| store.gaps > 0),
+            DownCause::LogGap => store.is_some_and(|store| store.value.gaps > 0),
             DownCause::DiskFull => !has_space_for_segment(free),
             DownCause::CertificateExpired => has_expired,
             DownCause::LowMemory => has_lock(Lock::LowMemory) && files.kind == NodeKind::Dqlite,

@@ -8,7 +8,7 @@ use std::time::Duration;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, Timestamp};
 
-use super::{Reading, Readings};
+use super::{Reading, Readings, current};
 use crate::config::Config;
 use crate::labels::ApiFault;
 use crate::model::NodeKind;
@@ -53,8 +53,13 @@ impl KubernetesReadings {
         let mut states = BTreeMap::new();
         for (member, readiness) in servers {
             let state = match readiness {
-                Ok(Answer::Ready) => self.state(member, Ok(()), now),
-                Ok(Answer::Faulty(fault)) => self.state(member, Err(*fault), now),
+                Ok(Answer::Ready) => self.ready_state(member, now),
+                Ok(Answer::Faulty(fault)) => {
+                    if *fault == ApiFault::Down {
+                        self.restarted.insert(member.clone(), None);
+                    }
+                    ApiState::Faulty(*fault)
+                }
                 Ok(Answer::Expired) => {
                     self.expired.insert(member.clone());
                     ApiState::Faulty(ApiFault::NotReady)
@@ -87,13 +92,7 @@ impl KubernetesReadings {
         };
     }
 
-    fn state(&mut self, member: &str, readiness: Result<(), ApiFault>, now: Timestamp) -> ApiState {
-        if let Err(fault) = readiness {
-            if fault == ApiFault::Down {
-                self.restarted.insert(member.to_owned(), None);
-            }
-            return ApiState::Faulty(fault);
-        }
+    fn ready_state(&mut self, member: &str, now: Timestamp) -> ApiState {
         match self
             .restarted
             .get_mut(member)
@@ -140,31 +139,25 @@ impl Readings {
 
     /// Whether `args/kube-apiserver` may exist. A worker keeps it.
     pub(crate) fn has_api_arguments(&self) -> bool {
-        let arguments = self
-            .files
-            .as_ref()
-            .map(|reading| &reading.value.api_address);
+        let arguments = self.node_files().map(|files| &files.api_address);
         arguments.is_some_and(|read| !read.as_ref().is_err_and(Failure::is_absent))
     }
 
     /// The addresses of the members, each with whether it did not answer the last probe. Before the
     /// first one, those of `cluster.yaml`.
     pub(crate) fn member_addresses(&self) -> Vec<(String, bool)> {
-        let file = self
-            .files
-            .as_ref()
-            .and_then(|reading| reading.value.cluster_yaml.as_ref().ok());
-        let listed = file
-            .filter(|_| self.members.is_empty())
-            .into_iter()
-            .flat_map(|file| &file.members);
-        let results = || self.probes.iter().flat_map(|reading| &reading.value);
-        let is_silent =
-            |address: &String| results().any(|one| one.address == *address && one.outcome.is_err());
+        let listed = match self.listed_members() {
+            Some(listed) if self.members.is_empty() => listed,
+            _ => &[],
+        };
+        let is_silent = |address: &String| {
+            self.probe_of(address)
+                .is_some_and(|one| one.outcome.is_err())
+        };
         let addresses = self
             .members
             .iter()
-            .chain(listed.map(|member| &member.address));
+            .chain(listed.iter().map(|member| &member.address));
         addresses
             .map(|address| (address.clone(), is_silent(address)))
             .collect()
@@ -179,21 +172,17 @@ impl Readings {
 
     /// The version of this node's snap.
     pub(super) fn snap_version(&self) -> Option<&str> {
-        Some(&self.files.as_ref()?.value.snap.as_ref().ok()?.version)
+        Some(&self.node_files()?.snap.as_ref().ok()?.version)
     }
 
     /// What is known of Kubernetes at `now`; `None` if it is not asked.
     pub(super) fn kubernetes_input(&self, now: Timestamp, config: &Config) -> Option<Kubernetes> {
-        let files = &self
-            .files
-            .as_ref()
-            .filter(|_| self.asks_kubernetes(config))?
-            .value;
+        if !self.asks_kubernetes(config) {
+            return None;
+        }
+        let files = self.node_files()?;
         let own = &self.kubernetes;
-        let servers = own
-            .servers
-            .as_ref()
-            .filter(|reading| reading.is_current(now, KUBERNETES_INTERVAL));
+        let servers = current(own.servers.as_ref(), now, KUBERNETES_INTERVAL);
         let nodes = match (servers, &own.no_nodes, &own.nodes) {
             (Some(_), Some(why), _) => Err(why.clone()),
             (Some(_), None, Some(nodes)) => Ok(nodes.value.clone()),

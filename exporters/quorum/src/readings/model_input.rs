@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
 
-use super::{MIN_MAX_AGE, Reading, Readings};
+use super::{MIN_MAX_AGE, Reading, Readings, current};
 use crate::config::Config;
 use crate::model::node_names::NodeNames;
 use crate::model::{Disk, Input, LocalNode, NodeKind, Peer, PeerAnswer, Reachability};
@@ -26,14 +26,7 @@ impl Readings {
     /// Everything that is known and current at `now`.
     pub(super) fn model_input(&self, now: Timestamp, config: &Config) -> Input {
         let local = self.local_node();
-        let probes = self
-            .probes
-            .as_ref()
-            .filter(|reading| reading.is_current(now, config.interval.get()));
-        let cluster_yaml = self
-            .files
-            .as_ref()
-            .and_then(|reading| reading.value.cluster_yaml.as_ref().ok());
+        let probes = current(self.probes.as_ref(), now, config.interval.get());
         let disks = self.disks(now, local.address.as_deref(), config);
         let failing = self
             .last_seen_failing
@@ -60,9 +53,7 @@ impl Readings {
                         .map(EtcdMember::to_member)
                         .collect(),
                 ),
-                NodeKind::Dqlite | NodeKind::Worker => {
-                    cluster_yaml.map(|file| file.members.clone())
-                }
+                NodeKind::Dqlite | NodeKind::Worker => self.listed_members().map(<[_]>::to_vec),
             },
             etcd: probes
                 .map(|reading| self.etcd_input(reading.taken))
@@ -82,10 +73,7 @@ impl Readings {
     /// This node if it is a worker, else the workers that Kubernetes knows or that have named
     /// themselves here.
     fn known_workers(&self, now: Timestamp) -> BTreeMap<String, Option<IpAddr>> {
-        let host = self
-            .files
-            .as_ref()
-            .and_then(|reading| reading.value.host.as_ref().ok());
+        let host = self.node_files().and_then(|files| files.host.as_ref().ok());
         if self.kind() != NodeKind::Worker {
             let is_other =
                 |(name, _): &(String, _)| host.is_none_or(|host| !host.eq_ignore_ascii_case(name));
@@ -105,9 +93,8 @@ impl Readings {
         LocalNode {
             address: self.own_address(),
             locks: self
-                .files
-                .as_ref()
-                .and_then(|reading| reading.value.locks.as_ref().ok().cloned()),
+                .node_files()
+                .and_then(|files| files.locks.as_ref().ok().cloned()),
             has_only_etcd: self.etcd.is_without_microk8s,
         }
     }
@@ -118,10 +105,7 @@ impl Readings {
         now: Timestamp,
         config: &Config,
     ) -> impl Iterator<Item = (&ExporterReport, Duration)> {
-        let reading = self
-            .reports
-            .as_ref()
-            .filter(|reading| reading.is_current(now, config.interval.get()));
+        let reading = current(self.reports.as_ref(), now, config.interval.get());
         let reports = reading.into_iter().flat_map(move |reading| {
             let age = now.since(reading.taken);
             reading
@@ -166,10 +150,7 @@ impl Readings {
                 disks.insert(address.clone(), self.disk(&disk, before(now, age), since));
             }
         }
-        let store = self
-            .store
-            .as_ref()
-            .filter(|reading| reading.is_current(now, config.disk_interval.get()));
+        let store = current(self.store.as_ref(), now, config.disk_interval.get());
         if let (Some(address), Some(reading)) = (own_address, store)
             && let Some(disk) = self.disk_report(reading, now)
         {
@@ -231,14 +212,8 @@ impl Readings {
     /// The report of this node to another exporter, which requested it at `now`. If that one wants
     /// fresh probes, a member that answered earlier is left out: an old answer proves nothing.
     pub(crate) fn report(&self, now: Timestamp, fresh: bool, config: &Config) -> ExporterReport {
-        let store = self
-            .store
-            .as_ref()
-            .filter(|reading| reading.is_current(now, config.disk_interval.get()));
-        let probes = self
-            .probes
-            .as_ref()
-            .filter(|reading| reading.is_current(now, config.interval.get()));
+        let store = current(self.store.as_ref(), now, config.disk_interval.get());
+        let probes = current(self.probes.as_ref(), now, config.interval.get());
         let results = probes.into_iter().flat_map(|reading| &reading.value);
         let has_just_answered = |address: &str| {
             self.last_answers
@@ -335,6 +310,6 @@ fn before(now: Timestamp, age: Duration) -> Timestamp {
     )
 }
 
-fn milliseconds(time: Duration) -> u64 {
+pub(crate) fn milliseconds(time: Duration) -> u64 {
     u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
 }

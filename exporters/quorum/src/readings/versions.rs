@@ -31,7 +31,7 @@ impl Readings {
             .collect()
     }
 
-    fn last_reports(&self) -> impl Iterator<Item = &ExporterReport> {
+    pub(super) fn last_reports(&self) -> impl Iterator<Item = &ExporterReport> {
         self.reports
             .iter()
             .flat_map(|reading| &reading.value)

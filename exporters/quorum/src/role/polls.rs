@@ -158,7 +158,7 @@ impl Shared {
     /// dqlite's data folder, and the id of this node's member (0 if unknown).
     fn data_folder_and_id(&self) -> (PathBuf, u64) {
         let readings = lock(&self.readings);
-        let files = readings.files.as_ref().map(|reading| &reading.value);
+        let files = readings.node_files();
         let id = files
             .and_then(|files| files.info.as_ref().ok())
             .map_or(0, |info| info.id);
@@ -251,7 +251,7 @@ impl DqlitePoll {
         {
             let identity = IdentityFiles::new(&folder);
             let client = DqliteClient::new(
-                timeouts(self.shared.config.deadline.get()),
+                Timeouts::of(self.shared.config.deadline.get()),
                 Resolver::default(),
                 id,
             )?;
@@ -261,16 +261,6 @@ impl DqlitePoll {
             Some((_, identity, client)) => Ok((identity, client)),
             None => Err(Failure::new(FailureKind::Lost, "open", "the dqlite client")),
         }
-    }
-}
-
-/// The TLS handshake has twice the time: it is the only slow step of a healthy member.
-fn timeouts(deadline: Duration) -> Timeouts {
-    Timeouts {
-        resolve: deadline,
-        connect: deadline,
-        tls: 2 * deadline,
-        request: deadline,
     }
 }
 
@@ -304,21 +294,15 @@ impl RaftPoll {
             return Ok(());
         }
         let (path, _) = self.shared.data_folder_and_id();
-        if self
-            .folder
-            .as_ref()
-            .is_none_or(|folder| folder.path() != path)
-        {
-            self.folder = Some(DataFolder::new(&path));
-        }
-        let store = self.folder.as_mut().map(DataFolder::read).transpose();
-        let (store, outcome) = match store {
-            Ok(store) => (store, Ok(())),
+        self.folder.take_if(|folder| folder.path() != path);
+        let folder = self.folder.get_or_insert_with(|| DataFolder::new(&path));
+        let (store, outcome) = match folder.read() {
+            Ok(store) => {
+                self.report_parts(&store, now);
+                (Some(store), Ok(()))
+            }
             Err(failure) => (None, Err(failure)),
         };
-        if let Some(store) = &store {
-            self.report_parts(store, now);
-        }
         self.shared
             .update(now, |readings| readings.add_store(now, store));
         self.shared.save_state();

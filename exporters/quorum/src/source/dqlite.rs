@@ -22,10 +22,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
-use tokio::runtime::{Builder, Runtime};
 use tokio::task::JoinSet;
 
 use super::identity::Identity;
+use super::peer_exporters::OwnRuntime;
 use crate::parse::wire::{Description, Leader, Member};
 use probe::{Peer, ProbeContext};
 
@@ -46,16 +46,23 @@ pub struct Timeouts {
     pub request: Duration,
 }
 
+impl Timeouts {
+    /// `deadline` for each step. The TLS handshake has twice the time: it is the only slow step of
+    /// a healthy member.
+    pub(crate) fn of(deadline: Duration) -> Timeouts {
+        Timeouts {
+            resolve: deadline,
+            connect: deadline,
+            tls: 2 * deadline,
+            request: deadline,
+        }
+    }
+}
+
 impl Default for Timeouts {
     /// A Raspberry Pi under load needs some hundred milliseconds for a handshake.
     fn default() -> Timeouts {
-        let second = Duration::from_secs(1);
-        Timeouts {
-            resolve: second,
-            connect: second,
-            tls: 2 * second,
-            request: second,
-        }
+        Timeouts::of(Duration::from_secs(1))
     }
 }
 
@@ -124,8 +131,7 @@ pub struct DqliteClient {
     resolver: Resolver,
     seed: u64,
     peers: BTreeMap<String, Peer>,
-    /// `None` only while this is dropped.
-    runtime: Option<Runtime>,
+    runtime: OwnRuntime,
 }
 
 impl DqliteClient {
@@ -135,20 +141,15 @@ impl DqliteClient {
     /// # Errors
     /// The async runtime cannot be created.
     pub fn new(timeouts: Timeouts, resolver: Resolver, seed: u64) -> Result<DqliteClient, Failure> {
-        let runtime = Builder::new_current_thread()
-            .enable_io()
-            .enable_time()
-            .build()
-            .map_err(|error| {
-                Failure::new(FailureKind::of_io(&error), "start", "the dqlite client")
-                    .because(error)
-            })?;
+        let runtime = OwnRuntime::new().map_err(|error| {
+            Failure::new(FailureKind::of_io(&error), "start", "the dqlite client").because(error)
+        })?;
         Ok(DqliteClient {
             timeouts,
             resolver,
             seed,
             peers: BTreeMap::new(),
-            runtime: Some(runtime),
+            runtime,
         })
     }
 
@@ -183,9 +184,6 @@ impl DqliteClient {
         now: Timestamp,
         answered: &dyn Fn(&str),
     ) -> Vec<ProbeResult> {
-        let Some(runtime) = &self.runtime else {
-            return Vec::new();
-        };
         let context = Arc::new(ProbeContext {
             identity: Arc::clone(identity),
             timeouts: self.timeouts,
@@ -198,7 +196,7 @@ impl DqliteClient {
             .iter()
             .take(MAX_PEERS)
             .map(|address| known.remove(address).unwrap_or_else(|| Peer::new(address)));
-        let finished = runtime.block_on(async {
+        let finished = self.runtime.block_on(async {
             let mut probes: JoinSet<_> =
                 peers.map(|peer| peer.probe(Arc::clone(&context))).collect();
             let mut finished = BTreeMap::new();
@@ -218,14 +216,5 @@ impl DqliteClient {
             result
         };
         finished.into_iter().map(keep).collect()
-    }
-}
-
-impl Drop for DqliteClient {
-    /// Does not block: it may be dropped on an event loop.
-    fn drop(&mut self) {
-        if let Some(runtime) = self.runtime.take() {
-            runtime.shutdown_background();
-        }
     }
 }

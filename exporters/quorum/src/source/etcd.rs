@@ -120,7 +120,7 @@ impl EtcdClient {
         let started = self.members.iter().filter(|member| member.has_started);
         started
             .map(|member| &member.endpoint)
-            .chain(&access.endpoints)
+            .chain(&access.settings.endpoints)
             .cloned()
             .collect()
     }
@@ -175,6 +175,7 @@ impl EtcdClient {
                 .map(|answer| answer.status.cluster)
         };
         self.cluster = access
+            .settings
             .endpoints
             .iter()
             .find_map(status)
@@ -182,6 +183,7 @@ impl EtcdClient {
             .or(self.cluster)
             .or_else(any);
         let local = access
+            .settings
             .endpoints
             .iter()
             .filter(|endpoint| endpoint.is_loopback())
@@ -226,7 +228,7 @@ impl EtcdClient {
             match error.kind {
                 PeerFailure::TlsUntrusted | PeerFailure::TlsExpired | PeerFailure::TlsName => {
                     return Err(failed(FailureKind::Denied, endpoint)
-                        .because(format!("{error}; {}", access.advice)));
+                        .because(format!("{error}; {}", access.settings.advice)));
                 }
                 PeerFailure::Protocol => {
                     return Err(failed(FailureKind::Unsupported, endpoint).because(error.clone()));

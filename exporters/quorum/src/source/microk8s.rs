@@ -13,6 +13,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use gjallarhorn_service::{Failure, bounded};
 
 use super::with_hint;
+use crate::config::Config;
 use crate::parse::certificate::{self, Certificate};
 use crate::parse::files::{self, Info, Lock};
 use crate::parse::kubernetes;
@@ -84,6 +85,15 @@ impl Microk8s {
         Microk8s {
             backend: Some(folder.to_owned()),
             ..self
+        }
+    }
+
+    /// The files below `root`, with the data folder that the configuration names, if it does.
+    pub(crate) fn configured(config: &Config, root: &Path) -> Microk8s {
+        let microk8s = Microk8s::new(root);
+        match &config.backend_folder {
+            Some(folder) => microk8s.with_backend(folder),
+            None => microk8s,
         }
     }
 

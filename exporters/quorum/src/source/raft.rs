@@ -25,7 +25,7 @@ use crate::parse::raft::log::{Listing, Snapshot};
 use crate::parse::raft::segment::{self, Walk};
 use crate::parse::raft::{self, Metadata, snapshot};
 pub(crate) use damage::DamageSearch;
-use file::{FileId, FileNames, Segment};
+use file::{FileId, Segment};
 
 /// How often the folder is read while it changes. dqlite changes it every few seconds at most.
 const ATTEMPTS: usize = 50;
@@ -120,22 +120,23 @@ impl DataFolder {
     }
 
     /// Reads the folder once; `None` if its list of files changed meanwhile.
-    fn try_read(&mut self, names: &FileNames) -> Result<Option<Store>, Failure> {
-        let listing = Listing::of(names.iter());
+    fn try_read(&mut self, names: &[String]) -> Result<Option<Store>, Failure> {
+        let listing = Listing::of(names.iter().map(String::as_str));
         let Some(bytes) = file::total_size(&self.path, names) else {
             return Ok(None);
         };
         let log = match find_end(&self.path, &listing, &mut self.walks) {
-            Outcome::FolderChanged => return Ok(None),
-            Outcome::Found(log) => log.map_err(with_hint),
+            Err(ReadError::FolderChanged) => return Ok(None),
+            Err(ReadError::Failed(failure)) => Err(with_hint(failure)),
+            Ok(log) => Ok(log),
         };
         let snapshot = listing.snapshot();
-        let snapshot_path = snapshot.map(|snapshot| file::snapshot_path(&self.path, snapshot));
+        let snapshot_path = snapshot.map(|snapshot| self.path.join(file::snapshot_name(snapshot)));
         let snapshot_written = snapshot_path.as_deref().and_then(file::modified);
         let database_bytes = snapshot_path.map(|path| database_bytes(&path).map_err(with_hint));
         // Listing a large folder takes several system calls, so a file that was renamed meanwhile
         // may be missing in the list.
-        if file::list(&self.path)? != *names {
+        if file::list(&self.path)? != names {
             return Ok(None);
         }
         Ok(Some(Store {
@@ -205,31 +206,26 @@ fn space(folder: &Path) -> Result<Space, Failure> {
 /// The most walks over one segment. Together they take more batches than fit into 8 MiB.
 const MAX_WALKS: usize = 12;
 
-enum Outcome {
-    /// A segment was renamed or deleted before it was opened.
-    FolderChanged,
-    /// The end of the log, or why it is unknown.
-    Found(Result<LogEnd, Failure>),
-}
-
 /// Finds the end of the log. `walks` says how far each segment was read before, and is updated.
-fn find_end(folder: &Path, listing: &Listing, walks: &mut BTreeMap<FileId, Walk>) -> Outcome {
+fn find_end(
+    folder: &Path,
+    listing: &Listing,
+    walks: &mut BTreeMap<FileId, Walk>,
+) -> Result<LogEnd, ReadError> {
     let mut reader = Reader {
         folder,
         walks,
         visited: BTreeSet::new(),
     };
-    let end = match reader.find_end(listing) {
-        Err(ReadError::FolderChanged) => return Outcome::FolderChanged,
-        Err(ReadError::Failed(failure)) => Err(failure),
-        Ok(log) => Ok(log),
-    };
-    let visited = reader.visited;
-    walks.retain(|id, _| visited.contains(id));
-    Outcome::Found(end)
+    let end = reader.find_end(listing);
+    if !matches!(end, Err(ReadError::FolderChanged)) {
+        reader.walks.retain(|id, _| reader.visited.contains(id));
+    }
+    end
 }
 
 enum ReadError {
+    /// A segment was renamed or deleted before it was opened.
     FolderChanged,
     Failed(Failure),
 }

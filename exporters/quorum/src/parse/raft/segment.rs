@@ -95,28 +95,17 @@ pub fn walk<R: ReadAt>(file: &mut R, earlier: Option<Walk>) -> Result<Walk, R::E
     if walk.offset == 0 {
         let mut format = [0; 8];
         let read = file.read_at(0, &mut format)?;
-        match u64::from_le_bytes(format) {
-            FORMAT if read == format.len() => walk.offset = 8,
-            0 if read == format.len() => {
-                return Ok(Walk {
-                    end: End::Unwritten,
-                    ..walk
-                });
-            }
-            0 => return Ok(walk),
-            _ if read < format.len() => {
-                return Ok(Walk {
-                    end: End::Incomplete,
-                    ..walk
-                });
-            }
-            other => {
-                return Ok(Walk {
-                    end: End::UnknownFormat(other),
-                    ..walk
-                });
-            }
+        let end = match u64::from_le_bytes(format) {
+            FORMAT if read == format.len() => None,
+            0 if read == format.len() => Some(End::Unwritten),
+            0 => Some(End::EndOfFile),
+            _ if read < format.len() => Some(End::Incomplete),
+            other => Some(End::UnknownFormat(other)),
+        };
+        if let Some(end) = end {
+            return Ok(Walk { end, ..walk });
         }
+        walk.offset = 8;
     }
     for _ in 0..BATCHES_LIMIT {
         match read_batch(file, walk.offset)? {

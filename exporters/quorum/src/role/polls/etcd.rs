@@ -9,6 +9,7 @@ use gjallarhorn_service::{Failure, Timestamp};
 use crate::model::NodeKind;
 use crate::readings::{Reading, Readings};
 use crate::role::{ETCD_POLL, Shared, lock};
+use crate::source::dqlite::Timeouts;
 use crate::source::etcd::access::{Access, Settings};
 use crate::source::etcd::members::EtcdMember;
 use crate::source::etcd::{EtcdClient, Round};
@@ -102,7 +103,7 @@ impl EtcdPoll {
                 let mut readings = lock(&self.shared.readings);
                 Readings::forget_dqlite(&mut readings);
                 EtcdClient::new(
-                    super::timeouts(self.shared.config.deadline.get()),
+                    Timeouts::of(self.shared.config.deadline.get()),
                     readings.etcd.members.clone(),
                 )?
             }

@@ -64,9 +64,7 @@ impl ExportersPoll {
         );
         let others = || {
             readings
-                .probes
-                .iter()
-                .flat_map(|reading| &reading.value)
+                .probe_results()
                 .filter(|one| Some(&one.address) != own.as_ref())
         };
         let any_member_up = others().any(|result| result.outcome.is_ok());
@@ -126,7 +124,7 @@ impl ExportersPoll {
         let shared = Arc::clone(&self.shared);
         shared.update(now, |readings| readings.reports = None);
         let readings = lock(&shared.readings);
-        let Some(files) = readings.files.as_ref().map(|reading| &reading.value) else {
+        let Some(files) = readings.node_files() else {
             return Ok(());
         };
         let name = files

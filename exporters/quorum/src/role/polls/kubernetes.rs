@@ -62,10 +62,10 @@ impl Shared {
 
     /// All API servers of a cluster have the same port.
     fn targets(&self, readings: &Readings, is_requested: bool) -> Result<Vec<Target>, Failure> {
-        let Some(files) = &readings.files else {
+        let Some(files) = readings.node_files() else {
             return Ok(Vec::new());
         };
-        let here = *files.value.api_address.as_ref().map_err(Failure::again)?;
+        let here = *files.api_address.as_ref().map_err(Failure::again)?;
         let own = readings.own_member();
         let members = match readings.kind() {
             NodeKind::Dqlite => readings.member_addresses(),

@@ -98,8 +98,7 @@ impl Connection {
         self.stream.flush().await.map_err(failed)?;
         let mut head = [0; HEAD_BYTES];
         self.stream.read_exact(&mut head).await.map_err(failed)?;
-        let head =
-            Head::decode(head).map_err(|error| ProbeError::invalid_response(step, &error))?;
+        let head = Head::decode(head).map_err(|error| ProbeError::invalid_response(step, error))?;
         let mut body = vec![0; head.body_bytes];
         self.stream.read_exact(&mut body).await.map_err(failed)?;
         Ok((head, body))

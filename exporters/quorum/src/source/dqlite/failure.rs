@@ -6,7 +6,7 @@ use std::io;
 use rustls::{AlertDescription, CertificateError};
 
 pub use crate::labels::PeerFailure;
-use crate::parse::wire::{Request, ResponseError};
+use crate::parse::wire::Request;
 
 /// The steps of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,7 +86,7 @@ impl ProbeError {
     }
 
     /// A response that cannot be used.
-    pub(super) fn invalid_response(step: Step, error: &ResponseError) -> ProbeError {
+    pub(crate) fn invalid_response(step: Step, error: impl ToString) -> ProbeError {
         ProbeError::new(PeerFailure::Protocol, step, error.to_string())
     }
 }

@@ -27,7 +27,7 @@ pub(super) struct ProbeContext {
 }
 
 /// What is kept of a peer between rounds.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Peer {
     address: String,
     connection: Option<Connection>,
@@ -41,11 +41,7 @@ impl Peer {
     pub(super) fn new(address: &str) -> Peer {
         Peer {
             address: address.to_owned(),
-            connection: None,
-            lookup: Lookup::default(),
-            backoff: Backoff::default(),
-            counters: Counters::default(),
-            last: None,
+            ..Peer::default()
         }
     }
 
@@ -153,7 +149,7 @@ impl Peer {
             let (head, body, rtt) = connection.send(request, context.timeouts.request).await?;
             status
                 .add_response(request, head, &body)
-                .map_err(|error| ProbeError::invalid_response(Step::Request(request), &error))?;
+                .map_err(|error| ProbeError::invalid_response(Step::Request(request), error))?;
             (status.min_rtt, status.max_rtt) = (status.min_rtt.min(rtt), status.max_rtt.max(rtt));
         }
         self.connection = Some(connection);

@@ -22,7 +22,7 @@ use rustls::{ClientConfig, RootCertStore};
 use crate::config::Etcd;
 use crate::parse::certificate::{self, Certificate};
 use crate::parse::etcd::Endpoint;
-use crate::parse::files::flag;
+use crate::parse::files::{expanded_flag, flag};
 use crate::source::microk8s::{DATA, Microk8s};
 use crate::source::with_hint;
 
@@ -134,10 +134,11 @@ const RESTART: &str = "the service has copies of the certificates from its start
 pub struct Settings {
     /// The distribution; `etcd` if the configuration says where it is.
     pub name: &'static str,
-    endpoints: Vec<Endpoint>,
+    pub(super) endpoints: Vec<Endpoint>,
     authority: Option<Secret>,
     client: Option<(Secret, Secret)>,
-    advice: &'static str,
+    /// What to do if the certificates are refused.
+    pub(super) advice: &'static str,
 }
 
 impl fmt::Debug for Settings {
@@ -190,13 +191,7 @@ impl Settings {
     /// What its API server uses: its own etcd on port 12379, or an external one.
     fn of_microk8s(root: &Path) -> Result<Settings, Failure> {
         let flags = read(&below(root, DATA).join("args/kube-apiserver"))?;
-        let value = |name| {
-            flag(flags.reveal(), name).map(|value| {
-                value
-                    .replace("${SNAP_DATA}", DATA)
-                    .replace("$SNAP_DATA", DATA)
-            })
-        };
+        let value = |name| expanded_flag(flags.reveal(), name, DATA);
         let file = |name| {
             value(name)
                 .map(|path| read(&below(root, &path)))
@@ -243,11 +238,8 @@ pub const CLIENT: &str = "etcd-client.crt";
 pub struct Access {
     /// What it was made from.
     pub settings: Settings,
-    pub(super) endpoints: Vec<Endpoint>,
     /// Trusts only etcd's authority; `None` without one.
     pub(super) tls: Option<Arc<ClientConfig>>,
-    /// What to do if the certificates are refused.
-    pub(super) advice: &'static str,
 }
 
 impl Access {
@@ -262,9 +254,7 @@ impl Access {
             .map(|authority| tls(authority, settings.client.as_ref()))
             .transpose()?;
         Ok(Access {
-            endpoints: settings.endpoints.clone(),
             tls: tls.map(Arc::new),
-            advice: settings.advice,
             settings,
         })
     }

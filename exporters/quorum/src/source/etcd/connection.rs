@@ -195,7 +195,7 @@ impl Connection {
             .await
             .map_err(|_| ProbeError::timeout(step))??;
         Ok((
-            decode(&body).map_err(|error| invalid(step, error))?,
+            decode(&body).map_err(|error| ProbeError::invalid_response(step, error))?,
             began.elapsed(),
         ))
     }
@@ -214,7 +214,10 @@ impl Connection {
             .body(());
         let mut sender = self.sender.clone().ready().await.map_err(broken)?;
         let (response, mut sending) = sender
-            .send_request(head.map_err(|error| invalid(step, error))?, false)
+            .send_request(
+                head.map_err(|error| ProbeError::invalid_response(step, error))?,
+                false,
+            )
             .map_err(broken)?;
         sending
             .send_data(Bytes::from_static(request.body()), true)
@@ -224,7 +227,10 @@ impl Connection {
         while let Some(part) = receiving.data().await.transpose().map_err(broken)? {
             body.extend_from_slice(&part);
             if body.len() > BODY_LIMIT {
-                return Err(invalid(step, "the response is too large"));
+                return Err(ProbeError::invalid_response(
+                    step,
+                    "the response is too large",
+                ));
             }
             receiving
                 .flow_control()
@@ -277,8 +283,4 @@ fn broken(step: Step, error: &h2::Error) -> ProbeError {
             .take(MESSAGE_LIMIT)
             .collect::<String>(),
     )
-}
-
-fn invalid(step: Step, why: impl ToString) -> ProbeError {
-    ProbeError::new(PeerFailure::Protocol, step, why.to_string())
 }

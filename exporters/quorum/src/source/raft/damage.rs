@@ -46,7 +46,8 @@ impl DamageSearch {
                 Ok(Ok(_)) | Err(_) => {}
             }
         }
-        let files = loaded_files(&Listing::of(file::list(folder).ok()?.iter()));
+        let names = file::list(folder).ok()?;
+        let files = loaded_files(&Listing::of(names.iter().map(String::as_str)));
         self.0.retain(|name, _| files.contains_key(name));
         let mut budget = BYTES_PER_ROUND;
         // In this order the snapshot comes first, then the newest segments.

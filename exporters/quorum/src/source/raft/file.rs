@@ -3,7 +3,7 @@
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read as _};
 use std::os::unix::fs::{FileExt as _, MetadataExt as _, OpenOptionsExt as _};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{Duration, UNIX_EPOCH};
 
 use gjallarhorn_service::{Failure, FailureKind};
@@ -18,18 +18,8 @@ const MAX_FILES: usize = 20_000;
 /// Device and inode. They stay the same when a segment is renamed.
 pub(super) type FileId = (u64, u64);
 
-/// The names of the log's files in a folder, sorted.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) struct FileNames(Vec<String>);
-
-impl FileNames {
-    pub(super) fn iter(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(String::as_str)
-    }
-}
-
-/// Lists the log's files and ignores all others.
-pub(super) fn list(folder: &Path) -> Result<FileNames, Failure> {
+/// The names of the log's files, sorted. All others are ignored.
+pub(super) fn list(folder: &Path) -> Result<Vec<String>, Failure> {
     let failed = |error: io::Error| Failure::io("list", folder, error);
     let mut names = Vec::new();
     for (count, entry) in fs::read_dir(folder).map_err(failed)?.enumerate() {
@@ -45,23 +35,18 @@ pub(super) fn list(folder: &Path) -> Result<FileNames, Failure> {
         }
     }
     names.sort_unstable();
-    Ok(FileNames(names))
+    Ok(names)
 }
 
 /// Bytes of all files together; `None` if one of them no longer exists.
-pub(super) fn total_size(folder: &Path, names: &FileNames) -> Option<u64> {
+pub(super) fn total_size(folder: &Path, names: &[String]) -> Option<u64> {
     let sizes = names
         .iter()
         .map(|name| Some(fs::symlink_metadata(folder.join(name)).ok()?.len()));
     sizes.sum()
 }
 
-/// The path of a snapshot's data.
-pub(super) fn snapshot_path(folder: &Path, snapshot: Snapshot) -> PathBuf {
-    folder.join(snapshot_name(snapshot))
-}
-
-/// The name of that file.
+/// The name of the file with a snapshot's data.
 pub(super) fn snapshot_name(
     Snapshot {
         term,
