@@ -259,8 +259,7 @@ fn members(shared: &Shared, assessment: &Assessment, now: Timestamp, out: &mut S
         }
         silent_spare(member.role, assessment, &member.address, out);
     }
-    let is_not_member = |peer: &&Peer| view.compare_members(peer) == Some(Comparison::NotMember);
-    for peer in assessment.input.peers.iter().filter(is_not_member) {
+    for peer in view.non_members(&assessment.input) {
         let node = names.name_of(&peer.address);
         let _ = writeln!(
             out,
@@ -283,8 +282,7 @@ fn probe(
     out: &mut String,
 ) {
     let readings = lock(&shared.readings);
-    let mut results = readings.probes.iter().flat_map(|reading| &reading.value);
-    let Some(result) = results.find(|result| result.address == address) else {
+    let Some(result) = readings.probe_of(address) else {
         out.push_str("      not asked\n");
         return;
     };
@@ -328,15 +326,8 @@ fn disk(assessment: &Assessment, address: &str, out: &mut String) {
         out.push_str("      its disk cannot be seen from here\n");
         return;
     };
-    let lag = match assessment.input.lag(address) {
-        Some(0) => ", up to date".to_owned(),
-        Some(lag) => format!(", {lag} entries behind"),
-        None => String::new(),
-    };
-    let is_silent = assessment
-        .input
-        .peer(address)
-        .is_some_and(|peer| !peer.is_up());
+    let lag = lag_note(assessment.input.lag(address));
+    let is_silent = assessment.input.is_silent(address);
     let writes = match disk.cannot_write() {
         _ if is_silent => "does not write because dqlite is not responding",
         true => "CANNOT write",
@@ -353,10 +344,7 @@ fn disk(assessment: &Assessment, address: &str, out: &mut String) {
 
 /// A spare that never answers may have been added without ever running.
 fn silent_spare(role: Role, assessment: &Assessment, address: &str, out: &mut String) {
-    let is_silent = assessment
-        .input
-        .peer(address)
-        .is_some_and(|peer| !peer.is_up());
+    let is_silent = assessment.input.is_silent(address);
     if role == Role::Spare && is_silent && !assessment.down_causes.contains_key(address) {
         out.push_str(
             "      a spare that is not responding: start it, or remove it if it no longer exists\n",
@@ -447,6 +435,15 @@ fn id(id: u64, assessment: &Assessment) -> String {
 /// `0.3 ms`.
 fn milliseconds(time: Duration) -> String {
     format!("{:.1} ms", time.as_secs_f64() * 1000.0)
+}
+
+/// What follows the index of a log that is `lag` entries behind.
+fn lag_note(lag: Option<u64>) -> String {
+    match lag {
+        Some(0) => ", up to date".to_owned(),
+        Some(lag) => format!(", {lag} entries behind"),
+        None => String::new(),
+    }
 }
 
 /// `yes`, `no`, or `cannot tell` if the answer is unknown.

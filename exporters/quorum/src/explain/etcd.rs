@@ -36,11 +36,7 @@ pub(super) fn status(shared: &Shared, assessment: &Assessment, address: &str, ou
         .leader
         .as_ref()
         .and_then(|leader| readings.etcd.statuses.get(&leader.address));
-    let lag = match leader.map(|leader| leader.index.saturating_sub(status.index)) {
-        Some(0) => ", up to date".to_owned(),
-        Some(lag) => format!(", {lag} entries behind"),
-        None => String::new(),
-    };
+    let lag = super::lag_note(leader.map(|leader| leader.index.saturating_sub(status.index)));
     let (version, database) = (&status.version, bytes(status.database_bytes));
     let _ = writeln!(
         out,

@@ -83,6 +83,15 @@ impl SafeToStop {
             SafeToStop::CannotTell => None,
         }
     }
+
+    /// This answer about `node` as a sentence, with the reason.
+    pub(crate) fn sentence(self, node: &str, why: &str) -> String {
+        match self {
+            SafeToStop::Yes => format!("Yes, {node} can be stopped: {why}."),
+            SafeToStop::No => format!("No, do not stop {node}: {why}."),
+            SafeToStop::CannotTell => format!("Cannot tell whether {node} can be stopped: {why}."),
+        }
+    }
 }
 
 /// The answer for one node.

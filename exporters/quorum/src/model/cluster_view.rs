@@ -45,8 +45,8 @@ impl ClusterView {
             .filter_map(|answer| answer.leader.as_ref())
             .map(|leader| leader.id)
             .collect();
-        let (authority, members) = authoritative_members(input, &leaders_claimed);
         let leader = confirmed_leader(input, &leaders_claimed);
+        let (authority, members) = authoritative_members(input, leader);
         let leader = members
             .iter()
             .find(|member| Some(member.address.as_str()) == leader && member.role == Role::Voter);
@@ -111,6 +111,14 @@ impl ClusterView {
             None => Comparison::NotMember,
         })
     }
+
+    /// The peers that run, but are not in the member list.
+    pub(crate) fn non_members<'a>(&self, input: &'a Input) -> impl Iterator<Item = &'a Peer> {
+        input
+            .peers
+            .iter()
+            .filter(|peer| self.compare_members(peer) == Some(Comparison::NotMember))
+    }
 }
 
 /// How a peer's member list compares with the authoritative one.
@@ -161,15 +169,14 @@ fn confirmed_leader<'a>(input: &Input, claimed: &'a [String]) -> Option<&'a str>
 
 /// The member list of the confirmed leader; else the one that most voters have; else that of the
 /// standbys; else `cluster.yaml`.
-fn authoritative_members(input: &Input, claimed: &[String]) -> (Authority, Vec<Member>) {
+fn authoritative_members(input: &Input, leader: Option<&str>) -> (Authority, Vec<Member>) {
     let answers = || {
         input
             .peers
             .iter()
             .filter_map(|peer| Some((peer.address.as_str(), peer.answer.as_ref().ok()?)))
     };
-    if let Some(leader) = confirmed_leader(input, claimed)
-        && let Some((_, answer)) = answers().find(|(address, _)| *address == leader)
+    if let Some(answer) = leader.and_then(|leader| input.answer(leader))
         && !answer.members.is_empty()
     {
         return (Authority::Leader, sorted(&answer.members));

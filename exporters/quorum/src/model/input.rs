@@ -186,6 +186,11 @@ impl Input {
         self.answer(&member.address).is_some()
     }
 
+    /// Whether the peer at `address` was probed and did not answer.
+    pub(crate) fn is_silent(&self, address: &str) -> bool {
+        self.peer(address).is_some_and(|peer| !peer.is_up())
+    }
+
     pub(super) fn is_any_up(&self) -> bool {
         self.peers.iter().any(Peer::is_up)
     }

@@ -14,7 +14,6 @@ use std::time::Duration;
 use gjallarhorn_service::text::ago;
 
 use super::cluster_status::{ClusterStatus, SafeToStop, StopAdvice, VOTERS_WANTED};
-use super::cluster_view::Comparison;
 use super::input::{Input, Member, Peer};
 use super::voter_status::{Uncertainty, VoterStatus};
 use crate::labels::Authority;
@@ -23,18 +22,15 @@ use crate::parse::wire::Role;
 /// The answer for every member, and for every node that runs without being a member.
 #[must_use]
 pub(super) fn advise_all(cluster: &ClusterStatus, input: &Input) -> Vec<StopAdvice> {
-    let is_not_member =
-        |peer: &&Peer| cluster.view.compare_members(peer) == Some(Comparison::NotMember);
-    let non_members = input
-        .peers
-        .iter()
-        .filter(is_not_member)
+    let non_members = cluster
+        .view
+        .non_members(input)
         .map(|peer| non_member(&peer.address));
     let nodes = cluster.view.members.iter().cloned().chain(non_members);
     nodes.map(|member| advise(member, cluster, input)).collect()
 }
 
-fn non_member(address: &str) -> Member {
+pub(super) fn non_member(address: &str) -> Member {
     Member {
         id: 0,
         address: address.to_owned(),
@@ -366,17 +362,14 @@ const WAIT: &str = "; ask again in half a minute";
 
 /// The answer and its reason, one sentence with a full stop.
 fn sentence(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &Input) -> String {
-    let node = input.names.name_of(&member.address);
-    let answer = match reason.answer() {
-        // "Do not stop it" would forbid the restart that fixes the cluster.
-        SafeToStop::No if matches!(reason, Reason::RestartNeeded | Reason::Alarm) => {
-            "No, the cluster accepts no writes as it is".to_owned()
-        }
-        SafeToStop::Yes => format!("Yes, {node} can be stopped"),
-        SafeToStop::No => format!("No, do not stop {node}"),
-        SafeToStop::CannotTell => format!("Cannot tell whether {node} can be stopped"),
-    };
-    format!("{answer}: {}.", describe(reason, member, cluster, input))
+    let why = describe(reason, member, cluster, input);
+    // "Do not stop it" would forbid the restart that fixes the cluster.
+    if matches!(reason, Reason::RestartNeeded | Reason::Alarm) {
+        return format!("No, the cluster accepts no writes as it is: {why}.");
+    }
+    reason
+        .answer()
+        .sentence(input.names.name_of(&member.address), &why)
 }
 
 fn describe(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &Input) -> String {

@@ -3,7 +3,7 @@
 use super::cluster_status::{ClusterStatus, SafeToStop, StopAdvice};
 use super::input::{Input, Member};
 use super::node_names::host;
-use crate::parse::wire::Role;
+use super::safe_to_stop::non_member;
 
 /// Adds the workers, and the answer for each.
 pub(super) fn add(cluster: &mut ClusterStatus, input: &Input) {
@@ -43,13 +43,9 @@ fn workers(cluster: &ClusterStatus, input: &Input) -> Vec<String> {
 
 fn worker_advice(name: &str) -> StopAdvice {
     StopAdvice {
-        member: Member {
-            id: 0,
-            address: name.to_owned(),
-            role: Role::Spare,
-        },
+        member: non_member(name),
         node: name.to_owned(),
         safe_to_stop: SafeToStop::Yes,
-        sentence: format!("Yes, {name} can be stopped: it is a worker and has no datastore."),
+        sentence: SafeToStop::Yes.sentence(name, "it is a worker and has no datastore"),
     }
 }

@@ -42,8 +42,17 @@ impl StopResponse {
         }
     }
 
+    /// The answer of `advice`. A yes approves the stop of `stopping`.
+    fn of_advice(node: &str, advice: &StopAdvice, stopping: &str) -> StopResponse {
+        let mut response = StopResponse::new(node, advice.safe_to_stop, advice.sentence.clone());
+        if advice.safe_to_stop == SafeToStop::Yes {
+            response.approved = Some(stopping.to_owned());
+        }
+        response
+    }
+
     fn cannot_tell(node: &str, why: &str) -> StopResponse {
-        let sentence = format!("Cannot tell whether {node} can be stopped: {why}.");
+        let sentence = SafeToStop::CannotTell.sentence(node, why);
         StopResponse::new(node, SafeToStop::CannotTell, sentence)
     }
 
@@ -99,11 +108,7 @@ pub(super) fn safe_to_stop(
         is_meant && assessment.status.workers.contains(&one.node)
     };
     if let Some(worker) = advice.iter().find(is_worker) {
-        let approved = (worker.safe_to_stop == SafeToStop::Yes).then(|| worker.node.clone());
-        return StopResponse {
-            approved,
-            ..StopResponse::new(node, worker.safe_to_stop, worker.sentence.clone())
-        };
+        return StopResponse::of_advice(node, worker, &worker.node);
     }
     match input.local.kind() {
         NodeKind::Dqlite | NodeKind::Etcd => {}
@@ -132,14 +137,7 @@ pub(super) fn safe_to_stop(
         .filter(|one| names.matches(node, &one.member))
         .collect();
     match &matching[..] {
-        [one] => {
-            let approved =
-                (one.safe_to_stop == SafeToStop::Yes).then(|| one.member.address.clone());
-            StopResponse {
-                approved,
-                ..StopResponse::new(node, one.safe_to_stop, one.sentence.clone())
-            }
-        }
+        [one] => StopResponse::of_advice(node, one, &one.member.address),
         [] if advice.is_empty() => {
             cannot_tell("no member responds, so the members are unknown".to_owned())
         }

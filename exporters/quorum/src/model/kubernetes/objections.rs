@@ -56,13 +56,7 @@ pub(super) fn apply(cluster: &mut ClusterStatus, input: &Input, kubernetes: &Kub
             continue;
         };
         advice.safe_to_stop = *answer;
-        advice.sentence = match answer {
-            SafeToStop::No => format!("No, do not stop {}: {reason}.", advice.node),
-            _ => format!(
-                "Cannot tell whether {} can be stopped: {reason}.",
-                advice.node
-            ),
-        };
+        advice.sentence = answer.sentence(&advice.node, reason);
     }
     // An objection only takes back a yes. A no of the datastore stays.
     if cluster.safe_to_change == Some(true)
