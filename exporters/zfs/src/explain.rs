@@ -10,11 +10,11 @@ use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::health::SourceReport;
 use gjallarhorn_service::text::{ago, bytes, listed, span};
 use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
-use gjallarhorn_zfs::parse::model::{Condition, Copying, Pool, ScanResult, Vdev};
+use gjallarhorn_zfs::parse::model::{Condition, Pool, ScanResult, Vdev};
 use gjallarhorn_zfs::parse::redundancy;
 
 use crate::history::PoolHistory;
-use crate::role::{KSTAT, POOL_STATS, Report, Zfs};
+use crate::role::{POOL_STATS, Report, Zfs};
 
 /// What to do if the device cannot be opened.
 const GRANT: &str = "The exporter does not need root, but everyone must be allowed to open the device.\n    \
@@ -158,12 +158,6 @@ fn report_row(zfs: &Zfs, name: &str, rows: &[SourceReport], now: Timestamp, out:
     }
 }
 
-/// Where the kernel files of a pool are.
-fn kstat_path(name: &str) -> String {
-    debug_assert_eq!(KSTAT, "kstat", "the path below is that of the kstats");
-    format!("/proc/spl/kstat/zfs/{name}/")
-}
-
 /// A healthy disk writes a transaction group in seconds. After a minute it hangs, and the alert
 /// ZfsPoolStalled fires.
 const STUCK: Duration = Duration::from_secs(60);
@@ -171,7 +165,7 @@ const STUCK: Duration = Duration::from_secs(60);
 /// Writes the current state, from the kernel files.
 fn live(zfs: &Zfs, name: &str, now: Timestamp, out: &mut String) {
     let files = zfs.machine.pool(name, now);
-    let from = kstat_path(name);
+    let from = format!("/proc/spl/kstat/zfs/{name}/");
     match &files.state {
         Ok(word) => {
             let unknown = word
@@ -293,10 +287,7 @@ fn scan(pool: &Pool, out: &mut String) {
         .filter(|scan| scan.result == ScanResult::Running)
     {
         let paused = if scan.paused { ", paused" } else { "" };
-        let part = scan.issued.zip(scan.total.filter(|total| *total > 0));
-        let done = part
-            .map(|(issued, total)| format!(", {} % done", percent(issued, total)))
-            .unwrap_or_default();
+        let done = done(scan.issued, scan.total);
         let _ = writeln!(
             out,
             "  scan        {} running{paused}{done}",
@@ -349,13 +340,13 @@ fn copies(pool: &Pool, out: &mut String) {
             out,
             "  {what:<11} {} running{}",
             vdev.unwrap_or("unknown vdev"),
-            done(copy)
+            done(copy.done, copy.total)
         );
     }
 }
 
-fn done(copy: &Copying) -> String {
-    let part = copy.done.zip(copy.total.filter(|total| *total > 0));
+fn done(done: Option<u64>, total: Option<u64>) -> String {
+    let part = done.zip(total.filter(|total| *total > 0));
     part.map(|(done, total)| format!(", {} % done", percent(done, total)))
         .unwrap_or_default()
 }

@@ -234,6 +234,7 @@ impl History {
         }
         self.saw(name, present);
         if let Some(past) = self.pools.get_mut(name) {
+            past.guid = report.guid.or(past.guid);
             past.update(report);
             mark(&mut past.outdated, report, present.now);
         }
@@ -257,10 +258,6 @@ impl History {
             .and_then(|old| self.pools.remove(&old))
         {
             self.pools.insert(name.to_owned(), past);
-        }
-        self.saw(name, present);
-        if let Some(past) = self.pools.get_mut(name) {
-            past.guid = Some(guid);
         }
     }
 }

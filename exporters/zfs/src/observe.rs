@@ -187,16 +187,10 @@ fn pool_space(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
         out.push(&f::POOL_ALLOCATED_BYTES, [name], used);
         out.push(&f::POOL_FREE_BYTES, [name], size.saturating_sub(used));
     }
-    out.push_some(
-        &f::POOL_AVAILABLE_BYTES,
-        [name],
-        pool.writable.map(|space| space.available),
-    );
-    out.push_some(
-        &f::POOL_USABLE_BYTES,
-        [name],
-        pool.writable.map(|space| space.usable),
-    );
+    if let Some(space) = pool.writable {
+        out.push(&f::POOL_AVAILABLE_BYTES, [name], space.available);
+        out.push(&f::POOL_USABLE_BYTES, [name], space.usable);
+    }
     out.push_some(
         &f::POOL_FRAGMENTATION_RATIO,
         [name],
@@ -288,19 +282,13 @@ fn vdev_samples(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
 }
 
 fn vdev_protection(name: &str, top: &Vdev, out: &mut SnapshotBuilder) {
-    let redundancy = redundancy::holds_data(top)
-        .then(|| redundancy::of_top(top))
-        .flatten();
-    out.push_some(
-        &f::VDEV_REDUNDANCY_REMAINING,
-        [name, &top.name],
-        redundancy.map(|vdev| vdev.remaining),
-    );
-    out.push_some(
-        &f::VDEV_REDUNDANCY_DESIGNED,
-        [name, &top.name],
-        redundancy.map(|vdev| vdev.designed),
-    );
+    if redundancy::holds_data(top)
+        && let Some(redundancy) = redundancy::of_top(top)
+    {
+        let labels = [name, &top.name];
+        out.push(&f::VDEV_REDUNDANCY_REMAINING, labels, redundancy.remaining);
+        out.push(&f::VDEV_REDUNDANCY_DESIGNED, labels, redundancy.designed);
+    }
 }
 
 fn vdev_space(name: &str, vdev: &Vdev, out: &mut SnapshotBuilder) {

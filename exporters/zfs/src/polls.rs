@@ -12,6 +12,7 @@ use gjallarhorn_zfs::parse::nvlist::Refusal;
 use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::parse::{config, properties};
 use gjallarhorn_zfs::source::kernel;
+use gjallarhorn_zfs::source::machine::Machine;
 
 use crate::disks::{self, Finder, Member};
 use crate::history::Present;
@@ -146,7 +147,7 @@ impl Poller {
         let outcome = outcome.and_then(|reply| {
             let report = read(pool, &reply)
                 .map_err(|failure| self.zfs.machine.explain_absence(pool, failure))?;
-            let writable = if self.is_open(pool, &reply, &report) {
+            let writable = if is_answering(&self.zfs.machine, pool, &reply, &report) {
                 self.writable(pool, &report, round)
             } else {
                 None
@@ -218,19 +219,6 @@ impl Poller {
         let left = self.left(pool, round).ok()?;
         let reply = self.kernel.root_dataset(pool, left).ok()?;
         properties::writable(report, &reply.packed)
-    }
-
-    /// Whether the pool is open and its disks answer. Only then the kernel is asked for the root
-    /// dataset: otherwise the request could hang, and the status of the other pools could not be
-    /// read until it returns.
-    fn is_open(&self, pool: &str, reply: &Reply, report: &Pool) -> bool {
-        (reply.errno, reply.cookie) == (0, 0)
-            && report.suspended.is_none()
-            && self
-                .zfs
-                .machine
-                .check_answers(pool, Timestamp::now())
-                .is_ok()
     }
 
     /// The time that is left in this round, or why the kernel cannot be asked.
@@ -382,6 +370,15 @@ fn state_of(reply: &Reply, report: &Pool) -> Option<PoolState> {
         VdevState::Degraded => PoolState::Degraded,
         _ => PoolState::Unavail,
     })
+}
+
+/// Whether the pool is open and its disks answer. Only then the kernel is asked for the root
+/// dataset: otherwise the request could hang, and the status of the other pools could not be read
+/// until it returns.
+pub(crate) fn is_answering(machine: &Machine, pool: &str, reply: &Reply, report: &Pool) -> bool {
+    (reply.errno, reply.cookie) == (0, 0)
+        && report.suspended.is_none()
+        && machine.check_answers(pool, Timestamp::now()).is_ok()
 }
 
 /// Parses a reply.

@@ -15,6 +15,7 @@ use crate::arc;
 use crate::config::Config;
 use crate::disks;
 use crate::exporter::CHILD_VERB;
+use crate::polls::is_answering;
 
 /// The largest file.
 const LIMIT: usize = 4 * 1024 * 1024;
@@ -123,10 +124,7 @@ fn ask(
     store("pool_stats", &status);
     let report = config::reply(&status.packed).ok()?;
     // For any other pool this call could hang.
-    let is_open = (status.errno, status.cookie) == (0, 0)
-        && report.suspended.is_none()
-        && machine.check_answers(pool, Timestamp::now()).is_ok();
-    if is_open
+    if is_answering(machine, pool, &status, &report)
         && let Some(reply) = recording.value(kernel.root_dataset(pool, config.deadline.get()))
     {
         store(

@@ -97,7 +97,7 @@ fn holds(condition: Condition, pool: &Pool, around: Surroundings<'_>) -> Option<
         Condition::RemovedDevice => {
             any_device(pool, |device| Some(device.state? == VdevState::Removed))
         }
-        Condition::Resilvering => with_tree(pool, resilvering(pool)),
+        Condition::Resilvering => with_tree(pool, pool.is_resilvering()),
         Condition::Rebuilding => with_tree(pool, rebuilding(pool)),
         Condition::ScrubRecommendedAfterRebuild => with_tree(pool, scrub_recommended(pool)),
         Condition::DataErrors => pool.data_errors.map(|count| count > 0),
@@ -180,16 +180,8 @@ fn with_tree(pool: &Pool, value: bool) -> Option<bool> {
     pool.root.as_ref().map(|_| value)
 }
 
-fn resilvering(pool: &Pool) -> bool {
-    pool.scan.as_ref().is_some_and(|scan| {
-        scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running
-    })
-}
-
 fn rebuilding(pool: &Pool) -> bool {
-    pool.tops()
-        .iter()
-        .filter_map(|top| top.rebuild.as_ref())
+    pool.rebuilds()
         .any(|rebuild| rebuild.result == ScanResult::Running)
 }
 
@@ -197,8 +189,8 @@ fn rebuilding(pool: &Pool) -> bool {
 /// after it. Only the last scan is known. If that is a resilver, there may have been a scrub before
 /// it, and like `zpool` we recommend nothing.
 fn scrub_recommended(pool: &Pool) -> bool {
-    let finished = pool.tops().iter().filter_map(|top| top.rebuild.as_ref());
-    let ended = finished
+    let ended = pool
+        .rebuilds()
         .filter(|rebuild| rebuild.result == ScanResult::Finished)
         .filter_map(|rebuild| rebuild.end)
         .max();

@@ -90,15 +90,12 @@ fn devices(tree: &List<'_>, pool: &mut Pool, notes: &mut Notes) {
     let mut moving = |key: &'static str| {
         let stats = CopyStats::move_of_vdev(tree.words(key)?);
         notes.layout(key, stats.fit);
-        copying(&stats, scan_result(stats.state?)?)
+        Some(copying(&stats, scan_result(stats.state?)?))
     };
     pool.removal = moving("removal_stats");
     pool.expansion = moving("raidz_expand_stats");
     pool.checkpoint = checkpoint(tree, notes);
-    let resilvering = pool.scan.as_ref().is_some_and(|scan| {
-        scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running
-    });
-    tree::read(tree, resilvering, pool, notes);
+    tree::read(tree, pool, notes);
 }
 
 fn scan_of(stats: &ScanStats, notes: &mut Notes) -> Option<Scan> {
@@ -152,19 +149,15 @@ fn scan_result(state: u64) -> Option<ScanResult> {
     }
 }
 
-#[expect(
-    clippy::unnecessary_wraps,
-    reason = "every caller is a chain of options that this ends"
-)]
-fn copying(stats: &CopyStats, result: ScanResult) -> Option<Copying> {
+fn copying(stats: &CopyStats, result: ScanResult) -> Copying {
     let end = stats.end.filter(|_| result != ScanResult::Running);
-    Some(Copying {
+    Copying {
         result,
         vdev: stats.vdev,
         end,
         total: stats.total,
         done: stats.done,
-    })
+    }
 }
 
 fn checkpoint(tree: &List<'_>, notes: &mut Notes) -> Option<Checkpoint> {

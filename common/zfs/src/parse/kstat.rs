@@ -43,10 +43,9 @@ pub fn state(bytes: &[u8]) -> Result<StateWord, Malformed> {
     let word = one_word(bytes)?;
     let lower = word.to_ascii_lowercase();
     // The kernel itself writes `UNKNOWN` for a state without a name.
-    let known = PoolState::ALL.iter().find(|state| state.word() == lower);
-    Ok(match known {
+    Ok(match PoolState::of_word(&lower) {
         Some(state) => StateWord {
-            state: *state,
+            state,
             unknown: None,
         },
         None => StateWord {

@@ -325,6 +325,18 @@ impl Pool {
         self.root.as_ref().map_or(&[], |root| &root.children)
     }
 
+    /// The last rebuild of each top-level vdev that has had one.
+    pub(crate) fn rebuilds(&self) -> impl Iterator<Item = &Copying> {
+        self.tops().iter().filter_map(|top| top.rebuild.as_ref())
+    }
+
+    /// Whether a resilver is running.
+    pub(crate) fn is_resilvering(&self) -> bool {
+        self.scan.as_ref().is_some_and(|scan| {
+            scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running
+        })
+    }
+
     /// The last scan, if it is a scrub that has read all data, unlike `zpool scrub -C` and one of a
     /// range of dates. The kernel does not say so, and a complete one also reads less than was
     /// allocated at its start: not what was freed meanwhile, and not what a checkpoint holds.
@@ -356,12 +368,11 @@ impl Pool {
             .iter()
             .map(|scan| scan.result)
             .chain(self.error_scrub.iter().map(|scrub| scrub.result));
-        let rebuilds = self.tops().iter().filter_map(|top| top.rebuild.as_ref());
         let copies = self
             .removal
             .iter()
             .chain(&self.expansion)
-            .chain(rebuilds)
+            .chain(self.rebuilds())
             .map(|copy| copy.result);
         scans
             .chain(copies)

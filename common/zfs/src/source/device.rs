@@ -80,6 +80,15 @@ mod at {
 #[repr(C, align(8))]
 struct Command([u8; COMMAND_BYTES]);
 
+impl Command {
+    /// A command that has only the name of its pool or dataset.
+    fn about(name: &str) -> Command {
+        let mut command = Command([0; COMMAND_BYTES]);
+        put(&mut command, at::NAME, name.as_bytes());
+        command
+    }
+}
+
 /// Makes the call, and repeats it with a larger buffer if the first was too small. The list is
 /// written to `buffer`, which is reused for every call: allocating new memory would take as long as
 /// the call itself.
@@ -118,9 +127,7 @@ pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) 
 /// Makes one call. Returns the reply and the size of the list, which the kernel gives even if the
 /// buffer was too small. `buffer` must be empty.
 fn ask(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) -> (Reply, u64) {
-    let mut command = Command([0; COMMAND_BYTES]);
-
-    put(&mut command, at::NAME, name.as_bytes());
+    let mut command = Command::about(name);
     put(
         &mut command,
         at::DESTINATION,
@@ -236,8 +243,7 @@ fn next(device: &File, call: Call, cookie: u64, name: &str, simple: bool) -> Res
 }
 
 fn next_command(cookie: u64, name: &str, simple: bool) -> Command {
-    let mut command = Command([0; COMMAND_BYTES]);
-    put(&mut command, at::NAME, name.as_bytes());
+    let mut command = Command::about(name);
     put(&mut command, at::COOKIE, &cookie.to_ne_bytes());
     for at in SIMPLE {
         put(&mut command, at, &[u8::from(simple)]);
@@ -255,8 +261,7 @@ fn objects(device: &File, most: u64, name: &str, packed: Vec<u8>) -> Reply {
 
     let mut object = 0_u64;
     while reply.cookie < most {
-        let mut command = Command([0; COMMAND_BYTES]);
-        put(&mut command, at::NAME, name.as_bytes());
+        let mut command = Command::about(name);
         put(&mut command, at::OBJECT, &object.to_ne_bytes());
         match without_list(device, Call::Objects(most), command) {
             Ok(command) => object = number(&command, at::OBJECT),

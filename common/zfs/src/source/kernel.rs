@@ -9,7 +9,7 @@
 
 use std::fs::{File, OpenOptions};
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use gjallarhorn_service::bounded;
@@ -186,38 +186,24 @@ pub fn refusal(pool: &str, errno: i32) -> Failure {
 /// # Errors
 /// As [`child::serve`].
 pub fn serve(root: &Path, lock: Option<&Path>) -> Result<(), Failure> {
-    let answerer = Answerer::new(root);
     child::serve(lock, |question, buffer| {
-        answerer.answer(question, buffer).packed()
+        answer(root, question, buffer).packed()
     })
 }
 
-/// Answers questions from the device `dev/zfs` below a root folder. It is opened for each question,
-/// because the kernel module cannot be unloaded while a process has it open.
-struct Answerer {
-    path: PathBuf,
-}
-
-impl Answerer {
-    fn new(root: &Path) -> Self {
-        Answerer {
-            path: root.join("dev/zfs"),
+/// Answers a question from the device `dev/zfs` below `root`. It is opened for each question,
+/// because the kernel module cannot be unloaded while a process has it open. The memory of `buffer`
+/// is reused for the reply.
+fn answer(root: &Path, question: &[u8], buffer: Vec<u8>) -> Answer {
+    let path = root.join("dev/zfs");
+    let reply = parse(question).and_then(|(call, pool)| {
+        if path.is_dir() {
+            return reply(&path, call, pool);
         }
-    }
-
-    /// Answers a question. The memory of `buffer` is reused for the reply.
-    fn answer(&self, question: &[u8], buffer: Vec<u8>) -> Answer {
-        let reply = parse(question).and_then(|(call, pool)| self.reply(call, pool, buffer));
-        reply.map_or_else(unasked, Answer::Kernel)
-    }
-
-    fn reply(&self, call: Call, pool: &str, buffer: Vec<u8>) -> Result<Reply, Failure> {
-        if self.path.is_dir() {
-            return reply(&self.path, call, pool);
-        }
-        let device = open(&self.path).map_err(|error| Failure::device(&self.path, error))?;
+        let device = open(&path).map_err(|error| Failure::device(&path, error))?;
         Ok(device::reply(&device, call, pool, buffer))
-    }
+    });
+    reply.map_or_else(unasked, Answer::Kernel)
 }
 
 /// Parses a question: the call, and the name of the pool.

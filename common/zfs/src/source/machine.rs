@@ -64,19 +64,14 @@ impl Machine {
     /// # Errors
     /// `absent` if no module is loaded.
     pub fn version(&self) -> Result<String, Failure> {
-        let text = bounded::read_text(&self.root.join("sys/module/zfs/version"), WORD_LIMIT)?;
-        Ok(text.trim().to_owned())
+        read_word(&self.root.join("sys/module/zfs/version"))
     }
 
     /// The boot id, which changes with every boot; `None` if it cannot be read.
     #[must_use]
     pub fn boot(&self) -> Option<String> {
-        let text = bounded::read_text(
-            &self.root.join("proc/sys/kernel/random/boot_id"),
-            WORD_LIMIT,
-        )
-        .ok()?;
-        Some(text.trim().to_owned()).filter(|id| !id.is_empty())
+        let id = read_word(&self.root.join("proc/sys/kernel/random/boot_id"));
+        id.ok().filter(|id| !id.is_empty())
     }
 
     /// The features that the module supports, in their short form.
@@ -91,12 +86,8 @@ impl Machine {
     /// not set.
     #[must_use]
     pub fn hostid(&self) -> Option<u64> {
-        let set = bounded::read_text(
-            &self.root.join("sys/module/spl/parameters/spl_hostid"),
-            WORD_LIMIT,
-        )
-        .ok();
-        match set.and_then(|text| text.trim().parse().ok()) {
+        let set = read_word(&self.root.join("sys/module/spl/parameters/spl_hostid")).ok();
+        match set.and_then(|text| text.parse().ok()) {
             Some(0) | None => {
                 let bytes = bounded::read(&self.root.join("etc/hostid"), WORD_LIMIT).ok()?;
                 bytes
@@ -270,8 +261,13 @@ impl Machine {
 
 /// Reads a guid. The kernel gives 0 for a pool that is not open.
 fn read_guid(path: &Path) -> Option<u64> {
-    let text = bounded::read_text(path, WORD_LIMIT).ok()?;
-    text.trim().parse().ok().filter(|guid| *guid != 0)
+    let text = read_word(path).ok()?;
+    text.parse().ok().filter(|guid| *guid != 0)
+}
+
+/// Reads a file with a single value, without the white space around it.
+fn read_word(path: &Path) -> Result<String, Failure> {
+    Ok(bounded::read_text(path, WORD_LIMIT)?.trim().to_owned())
 }
 
 fn read<T>(

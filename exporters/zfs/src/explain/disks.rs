@@ -39,12 +39,13 @@ pub(super) fn write(report: &Report, temperatures: &BTreeMap<String, i16>, out: 
         out,
         "  disks       errors are read/write/checksum, times the mean latency, both since the import"
     );
-    table(
+    let mut rows = vec![HEADINGS.map(str::to_owned)];
+    rows.extend(
         disks
             .iter()
             .map(|(disk, vdev)| row(disk, vdev, temperatures)),
-        out,
     );
+    out.push_str(&columns(&rows, "    ", usize::MAX));
     advice(report, out);
     for (disk, vdev) in &disks {
         if matches!(vdev.class, Class::Spare | Class::Cache)
@@ -162,11 +163,4 @@ fn mean(all: &Latencies) -> Option<String> {
             all.sum().as_secs_f64() * 1000.0 / float(all.count())
         )
     })
-}
-
-fn table(rows: impl Iterator<Item = [String; 8]>, out: &mut String) {
-    let rows: Vec<_> = std::iter::once(HEADINGS.map(str::to_owned))
-        .chain(rows)
-        .collect();
-    out.push_str(&columns(&rows, "    ", usize::MAX));
 }

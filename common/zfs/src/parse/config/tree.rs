@@ -9,11 +9,11 @@ use super::super::nvlist::List;
 use super::{Notes, copying};
 
 /// Fills the tree, the spares and the caches of `pool`.
-pub(super) fn read(tree: &List<'_>, resilvering: bool, pool: &mut Pool, notes: &mut Notes) {
+pub(super) fn read(tree: &List<'_>, pool: &mut Pool, notes: &mut Notes) {
     let mut reader = Reader {
         notes,
         names: HashSet::new(),
-        resilvering,
+        resilvering: pool.is_resilvering(),
     };
     pool.spares = reader.devices(tree.lists("spares"), Class::Spare);
     pool.caches = reader.devices(tree.lists("l2cache"), Class::Cache);
@@ -175,12 +175,13 @@ impl Reader<'_> {
     fn rebuild(&mut self, list: &List<'_>) -> Option<Copying> {
         let stats = CopyStats::rebuild(list.words("org.openzfs:rebuild_stats")?);
         self.notes.layout("rebuild_stats", stats.fit);
-        match stats.state? {
-            1 => copying(&stats, ScanResult::Running),
-            2 => copying(&stats, ScanResult::Canceled),
-            3 => copying(&stats, ScanResult::Finished),
-            _ => None,
-        }
+        let result = match stats.state? {
+            1 => ScanResult::Running,
+            2 => ScanResult::Canceled,
+            3 => ScanResult::Finished,
+            _ => return None,
+        };
+        Some(copying(&stats, result))
     }
 
     /// The name, with the guid as a suffix if the name is in use, and also a number if even that is

@@ -29,28 +29,16 @@ struct Packer {
 }
 
 impl Packer {
-    fn i16(&self, out: &mut Vec<u8>, value: i16) {
-        out.extend(if self.little {
-            value.to_le_bytes()
-        } else {
-            value.to_be_bytes()
-        });
+    /// Appends a number, which is given with its least significant byte first.
+    fn number<const N: usize>(&self, out: &mut Vec<u8>, mut bytes: [u8; N]) {
+        if !self.little {
+            bytes.reverse();
+        }
+        out.extend(bytes);
     }
 
     fn i32(&self, out: &mut Vec<u8>, value: i32) {
-        out.extend(if self.little {
-            value.to_le_bytes()
-        } else {
-            value.to_be_bytes()
-        });
-    }
-
-    fn u64(&self, out: &mut Vec<u8>, value: u64) {
-        out.extend(if self.little {
-            value.to_le_bytes()
-        } else {
-            value.to_be_bytes()
-        });
+        self.number(out, value.to_le_bytes());
     }
 
     fn pairs(&self, out: &mut Vec<u8>, list: &[(String, Item)]) {
@@ -69,8 +57,8 @@ impl Packer {
         let size = offset + value.len().next_multiple_of(8);
         let start = out.len();
         self.i32(out, size as i32);
-        self.i16(out, name_size as i16);
-        self.i16(out, 0);
+        self.number(out, (name_size as i16).to_le_bytes());
+        self.number(out, 0_i16.to_le_bytes());
         self.i32(out, elements as i32);
         self.i32(out, kind);
         out.extend(name.as_bytes());
@@ -86,7 +74,7 @@ impl Packer {
         match item {
             Item::Flag => (1, 0),
             Item::U64(number) => {
-                self.u64(value, *number);
+                self.number(value, number.to_le_bytes());
                 (8, 1)
             }
             Item::Text(text) => {
@@ -95,7 +83,9 @@ impl Packer {
                 (9, 1)
             }
             Item::Words(words) => {
-                words.iter().for_each(|word| self.u64(value, *word));
+                words
+                    .iter()
+                    .for_each(|word| self.number(value, word.to_le_bytes()));
                 (16, words.len())
             }
             Item::List(list) => {

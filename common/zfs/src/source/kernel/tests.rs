@@ -19,7 +19,8 @@ fn ask(root: &Path, pool: &str) -> Answer {
 }
 
 fn ask_by(call: u8, root: &Path, pool: &str) -> Answer {
-    Answerer::new(root).answer(
+    super::answer(
+        root,
         &[&[call], pool.as_bytes()].concat(),
         b"of the last answer".to_vec(),
     )
@@ -70,7 +71,7 @@ fn a_recorded_list_has_one_page() {
         b"errno=0 cookie=0\nlist",
     )
     .unwrap();
-    let ask = |question: &[u8]| Answerer::new(root.path()).answer(question, vec![]);
+    let ask = |question: &[u8]| super::answer(root.path(), question, vec![]);
     let page = Reply {
         errno: 3,
         cookie: 9,
@@ -114,7 +115,7 @@ fn an_unanswered_question_has_a_reason() {
     );
     for question in [&b"p\xff"[..], b"tank", b""] {
         assert_eq!(
-            kind_of(&Answerer::new(root.path()).answer(question, vec![])),
+            kind_of(&super::answer(root.path(), question, vec![])),
             FailureKind::Malformed
         );
     }
@@ -136,8 +137,11 @@ fn another_device_refuses_the_call() {
         packed: vec![],
     };
     assert_eq!(ask(root.path(), "tank"), Answer::Kernel(reply.clone()));
-    let page = Answerer::new(root.path())
-        .answer(b"s\x07\0\0\0\0\0\0\0tank", b"of the last answer".to_vec());
+    let page = super::answer(
+        root.path(),
+        b"s\x07\0\0\0\0\0\0\0tank",
+        b"of the last answer".to_vec(),
+    );
     assert_eq!(page, Answer::Kernel(Reply { cookie: 7, ..reply }));
     let long = Reply {
         errno: nix::libc::ENAMETOOLONG,
