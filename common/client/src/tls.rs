@@ -100,12 +100,16 @@ fn config(trusted: Trusted, identity: Option<&Identity>) -> Result<ClientConfig,
     let certificate = identity
         .map(|identity| certified(identity, &provider))
         .transpose()?;
-    let builder = ClientConfig::builder_with_provider(Arc::clone(&provider))
-        .with_safe_default_protocol_versions();
+    let algorithms = provider.signature_verification_algorithms;
+    let builder =
+        ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
     let builder = builder.map_err(|_| Error::unusable("no TLS version is available"))?;
     let builder = builder
         .dangerous()
-        .with_custom_certificate_verifier(Arc::new(Verifier { trusted, provider }));
+        .with_custom_certificate_verifier(Arc::new(Verifier {
+            trusted,
+            algorithms,
+        }));
     let mut config = match certificate {
         Some(certificate) => {
             builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certificate)))

@@ -8,7 +8,7 @@ use std::sync::{Arc, OnceLock};
 
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
-use rustls::crypto::{CryptoProvider, verify_tls12_signature, verify_tls13_signature};
+use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
@@ -105,7 +105,7 @@ impl Trusted {
 #[derive(Debug)]
 pub(crate) struct Verifier {
     pub(crate) trusted: Trusted,
-    pub(crate) provider: Arc<CryptoProvider>,
+    pub(crate) algorithms: WebPkiSupportedAlgorithms,
 }
 
 impl ServerCertVerifier for Verifier {
@@ -141,7 +141,7 @@ impl ServerCertVerifier for Verifier {
         roots.add_parsable_certificates(own().cloned());
         let is_listed = own().any(|trusted| trusted == certificate);
         let parsed = ParsedCertificate::try_from(certificate)?;
-        let algorithms = self.provider.signature_verification_algorithms.all;
+        let algorithms = self.algorithms.all;
         match verify_server_cert_signed_by_trust_anchor(
             &parsed,
             &roots,
@@ -172,12 +172,7 @@ impl ServerCertVerifier for Verifier {
         if matches!(self.trusted, Trusted::Probe(_)) {
             return Ok(HandshakeSignatureValid::assertion());
         }
-        verify_tls12_signature(
-            message,
-            certificate,
-            signature,
-            &self.provider.signature_verification_algorithms,
-        )
+        verify_tls12_signature(message, certificate, signature, &self.algorithms)
     }
 
     fn verify_tls13_signature(
@@ -189,18 +184,11 @@ impl ServerCertVerifier for Verifier {
         if matches!(self.trusted, Trusted::Probe(_)) {
             return Ok(HandshakeSignatureValid::assertion());
         }
-        verify_tls13_signature(
-            message,
-            certificate,
-            signature,
-            &self.provider.signature_verification_algorithms,
-        )
+        verify_tls13_signature(message, certificate, signature, &self.algorithms)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.provider
-            .signature_verification_algorithms
-            .supported_schemes()
+        self.algorithms.supported_schemes()
     }
 }
 
