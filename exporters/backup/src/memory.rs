@@ -16,6 +16,8 @@ use crate::model::Record;
 const VERSION: u32 = 1;
 /// The folder for when backups expire.
 const EXPIRY: &str = "backup-expiry";
+/// The folder for the series of dumps.
+const DUMPS: &str = "dumps";
 /// Leaves room for the endings of a file's name.
 const LONGEST_NAME: usize = 200;
 /// A folder with more files is not cleaned.
@@ -41,7 +43,9 @@ impl Memory {
     pub(crate) fn new<'a>(state: &Path, targets: impl Iterator<Item = &'a String>) -> Memory {
         Memory {
             folder: state.join("backup"),
-            configured: targets.map(|target| name(target)).collect(),
+            configured: targets
+                .flat_map(|target| [name(target), full_name(target)])
+                .collect(),
         }
     }
 
@@ -82,6 +86,7 @@ impl Memory {
             &self.folder,
             &self.folder.with_file_name(READ_BACK),
             &self.folder.with_file_name(EXPIRY),
+            &self.folder.with_file_name(DUMPS),
         ] {
             let files = bounded::list(folder, MOST_FILES).unwrap_or_default();
             for file in files
@@ -106,6 +111,21 @@ pub(crate) fn read_back_file(state: &Path, target: &str) -> StateFile {
 /// The file in which the source of a target keeps when its backups expire.
 pub(crate) fn expiry_file(state: &Path, target: &str) -> StateFile {
     StateFile::new(&state.join(EXPIRY), &name(target), VERSION)
+}
+
+/// The file in which the source of a target keeps which dumps come regularly.
+pub(crate) fn dumps_file(state: &Path, target: &str) -> StateFile {
+    let folder = state.join(DUMPS);
+    let mut file = full_name(target);
+    // Earlier releases did not shorten this name, and their file stays in use.
+    if !folder.join(&file).exists() {
+        file = name(target);
+    }
+    StateFile::new(&folder, &file, VERSION)
+}
+
+fn full_name(target: &str) -> String {
+    file_name(target) + ".yaml"
 }
 
 fn name(target: &str) -> String {

@@ -210,6 +210,29 @@ fn a_new_backup_writes_only_the_file_of_its_target_and_a_removed_target_leaves_n
 }
 
 #[test]
+fn the_series_of_dumps_are_stored_under_any_name_and_removed_with_their_target() {
+    let folder = tempfile::tempdir().unwrap();
+    let stored = folder.path().join("state/dumps");
+    let files = || gjallarhorn_service::bounded::list(&stored, 10).unwrap();
+    for day in 14..=18 {
+        for database in ["shop", "wiki"] {
+            let dump = format!("srv/dumps/{database}-2026-12-{day}.sql");
+            write(&folder.path().join(dump), "12345", NOON - (18 - day) * DAY);
+        }
+    }
+    // 0.3.0 could store a name of 35 such letters in full, but none of 99.
+    let names = ["a".to_owned(), "ф".repeat(35), "ф".repeat(99)];
+    let of_release = format!("{}.yaml", "%D1%84".repeat(35));
+    write(&stored.join(&of_release), "version: 1\nstate: {}\n", NOON);
+    stage(folder.path(), &targets(names)).rounds(at(NOON + 3600));
+    assert_eq!(files().len(), 3, "{:?}", files());
+    let taken_over = fs::read_to_string(stored.join(of_release)).unwrap();
+    assert!(taken_over.contains("shop"), "{taken_over}");
+    stage(folder.path(), &targets(["a".to_owned()])).rounds(at(NOON + 3600));
+    assert_eq!(files(), ["a.yaml"]);
+}
+
+#[test]
 fn the_one_state_file_of_earlier_releases_is_taken_over() {
     let folder = tempfile::tempdir().unwrap();
     let record =

@@ -13,8 +13,7 @@ use gjallarhorn_text::is_digits;
 use jiff::Timestamp;
 
 use super::Paths;
-use crate::history;
-use crate::memory::warn_unless_stored;
+use crate::memory::{dumps_file, warn_unless_stored};
 use crate::model::{Backup, FAST_CLOCK, Item, Outcome, Reading};
 use crate::parse::file_name::{holds_nothing, is_dump, is_incremental, signed};
 use crate::parse::series_name::SeriesName;
@@ -28,8 +27,6 @@ mod writing;
 use series::{Memory, ONE_RUN, Regular};
 use writing::Writing;
 
-/// Layout of the state file.
-const VERSION: u32 = 1;
 /// So many names are shown in a note.
 const NAMED: usize = 3;
 const NOTHING_IN: &str = "there is nothing in";
@@ -100,10 +97,8 @@ pub(super) struct Dumps {
 
 impl Dumps {
     pub(super) fn new(paths: &Paths) -> Dumps {
-        let name = format!("{}.yaml", history::file_name(&paths.target));
-        let file = StateFile::new(&paths.state.join("dumps"), &name, VERSION);
         Dumps {
-            file,
+            file: dumps_file(&paths.state, &paths.target),
             memory: None,
             writing: Writing::default(),
         }
