@@ -66,8 +66,7 @@ pub struct PartnerSight {
 impl PartnerSight {
     /// Whether the partner answers; `None` before it was asked.
     pub(crate) fn is_up(&self) -> Option<bool> {
-        self.asked_at?;
-        Some(self.answers)
+        self.asked_at.map(|_| self.answers)
     }
 
     fn is_fresh(&self) -> bool {

@@ -98,6 +98,11 @@ impl Options {
     pub(crate) fn config_file(&self) -> Option<PathBuf> {
         config_file(self.config.as_deref(), Path::new(DEFAULT_FILE))
     }
+
+    /// Whether `--role` selects this role. Without the flag, it selects all.
+    pub(crate) fn selects(&self, role: &str) -> bool {
+        self.roles.is_empty() || self.roles.iter().any(|named| named == role)
+    }
 }
 
 /// Flags of `setup`.

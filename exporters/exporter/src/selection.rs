@@ -5,7 +5,7 @@ use gjallarhorn_service::{Failure, FailureKind};
 
 use crate::cli::Options;
 use crate::paths::Paths;
-use crate::registry::{self, Kind, ROLES, Settings};
+use crate::registry::{Kind, ROLES, Settings};
 use crate::seen_roles::SeenRoles;
 
 /// A role, and whether this machine needs it.
@@ -43,21 +43,14 @@ pub(crate) fn candidates(
     paths: &Paths,
     seen: &SeenRoles,
 ) -> Vec<Candidate> {
-    let named: Vec<&Kind> = options
-        .roles
-        .iter()
-        .filter_map(|name| registry::by_name(name))
-        .collect();
-    let kinds = ROLES
-        .iter()
-        .filter(|kind| named.is_empty() || named.iter().any(|named| named.name == kind.name));
+    let kinds = ROLES.iter().filter(|kind| options.selects(kind.name));
     // Other roles would connect to the addresses that they find in a stranger's archive.
     let kinds =
         kinds.filter(|kind| !options.is_replay || crate::archive::ROLES.contains(&kind.name));
     let candidate = |kind: &'static Kind| Candidate {
         kind,
         found: (kind.look)(settings, &paths.root),
-        expected: !named.is_empty() || seen.contains(kind.name),
+        expected: !options.roles.is_empty() || seen.contains(kind.name),
     };
     kinds.map(candidate).collect()
 }

@@ -59,11 +59,7 @@ impl ReadSummary {
 
     /// The same for a value that is optional.
     fn add_optional<T>(&mut self, reading: Result<Option<T>, Failure>) -> Option<T> {
-        match reading {
-            Ok(None) => None,
-            Ok(Some(value)) => self.add(Ok(value)),
-            Err(failure) => self.add(Err(failure)),
-        }
+        self.add(reading.transpose()?)
     }
 
     /// The result of the round: the first error, or the first missing value if there is no other

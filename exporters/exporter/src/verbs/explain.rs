@@ -50,9 +50,6 @@ pub(super) fn run(
 /// ports.
 fn ask_running(options: &Options) -> Option<String> {
     let addresses = running::addresses(options);
-    let wanted = |kind: &&Kind| {
-        options.roles.is_empty() || options.roles.iter().any(|role| role == kind.name)
-    };
     let ask = |kind: &Kind| {
         let path = format!("/explain/{}", kind.name);
         addresses
@@ -62,7 +59,7 @@ fn ask_running(options: &Options) -> Option<String> {
     };
     let texts: Vec<String> = ROLES
         .iter()
-        .filter(wanted)
+        .filter(|kind| options.selects(kind.name))
         .filter_map(ask)
         .map(|response| from(&response))
         .collect();

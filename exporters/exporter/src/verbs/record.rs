@@ -41,10 +41,7 @@ pub(super) fn run(options: &Options, paths: &Paths, file: &Path) -> anyhow::Resu
         ..paths.clone()
     };
     let mut about = String::new();
-    for role in ROLES
-        .into_iter()
-        .filter(|role| options.roles.is_empty() || options.roles.iter().any(|one| one == role))
-    {
+    for role in ROLES.into_iter().filter(|role| options.selects(role)) {
         let before = recording.entries().len();
         record(role, &settings, &paths, &recording)?;
         if recording.entries().len() > before {

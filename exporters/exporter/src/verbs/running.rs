@@ -47,6 +47,15 @@ pub(super) fn addresses(options: &Options) -> Vec<String> {
         .collect()
 }
 
+/// `HOST:PORT` for an address to listen on. `:PORT` is this machine.
+pub(super) fn with_host(address: &str) -> String {
+    if address.starts_with(':') {
+        format!("127.0.0.1{address}")
+    } else {
+        address.to_owned()
+    }
+}
+
 /// Requests `path` from the service at `address` (`:PORT` is this machine); `None` if there is no
 /// answer. If a service runs and cannot be asked, that is printed, once.
 pub(super) fn ask(options: &Options, address: &str, path: &str) -> Option<Response> {
@@ -59,11 +68,7 @@ pub(super) fn try_ask(
     address: &str,
     path: &str,
 ) -> Option<anyhow::Result<Response>> {
-    let address = if address.starts_with(':') {
-        format!("127.0.0.1{address}")
-    } else {
-        address.to_owned()
-    };
+    let address = with_host(address);
     let plain = send(&address, path, None, None).ok()?;
     let uses_tls = plain.status == 400 && plain.body.starts_with(USES_TLS);
     if !uses_tls && plain.status != 401 {

@@ -127,16 +127,9 @@ fn ask_as_member(options: &Options, paths: &Paths, path: &str) -> Option<Reply> 
     }
     let (_, query) = path.split_once('?')?;
     let config = assembly::settings(options).ok()?.quorum;
-    let full = |address: String| {
-        if address.starts_with(':') {
-            format!("127.0.0.1{address}")
-        } else {
-            address
-        }
-    };
     let mut addresses = running::addresses(options)
         .into_iter()
-        .filter_map(|one| full(one).to_socket_addrs().ok()?.next());
+        .filter_map(|one| running::with_host(&one).to_socket_addrs().ok()?.next());
     addresses.find_map(|address| {
         let body =
             gjallarhorn_role_quorum::exporter::ask_as_member(&config, &paths.root, address, query)?;
