@@ -5,6 +5,7 @@ use std::os::unix::fs::MetadataExt as _;
 use super::*;
 use crate::exporter::BackupExporter;
 use crate::model::{Backup as Copy, Item, Outcome, Reading};
+use gjallarhorn_service::bounded;
 use gjallarhorn_service::exporter::Exporter as _;
 
 /// A source with so many items, each with two backups. The newest of the last item is a month old.
@@ -213,7 +214,7 @@ fn a_new_backup_writes_only_the_file_of_its_target_and_a_removed_target_leaves_n
 fn the_series_of_dumps_are_stored_under_any_name_and_removed_with_their_target() {
     let folder = tempfile::tempdir().unwrap();
     let stored = folder.path().join("state/dumps");
-    let files = || gjallarhorn_service::bounded::list(&stored, 10).unwrap();
+    let files = || bounded::list(&stored, 10).unwrap();
     for day in 14..=18 {
         for database in ["shop", "wiki"] {
             let dump = format!("srv/dumps/{database}-2026-12-{day}.sql");
@@ -226,7 +227,7 @@ fn the_series_of_dumps_are_stored_under_any_name_and_removed_with_their_target()
     write(&stored.join(&of_release), "version: 1\nstate: {}\n", NOON);
     stage(folder.path(), &targets(names)).rounds(at(NOON + 3600));
     assert_eq!(files().len(), 3, "{:?}", files());
-    let taken_over = fs::read_to_string(stored.join(of_release)).unwrap();
+    let taken_over = bounded::read_text(&stored.join(of_release), 4096).unwrap();
     assert!(taken_over.contains("shop"), "{taken_over}");
     stage(folder.path(), &targets(["a".to_owned()])).rounds(at(NOON + 3600));
     assert_eq!(files(), ["a.yaml"]);
