@@ -257,7 +257,12 @@ fn other_receivers_names_and_silences(version: Version) -> Result<()> {
         &["warning: Alertmanager sends under the name `home`, but `senders` expects `hom`"],
     )?;
 
-    let never = "9999-12-31T23:59:59Z";
+    // Alertmanager 0.25 refuses an end that is in the year 10000 once it has added its retention.
+    let never = if version == Version::Debian {
+        "9999-12-25T00:00:00Z"
+    } else {
+        "9999-12-31T23:59:59Z"
+    };
     let silence = |name: &str, value: &str, end: &str| {
         let silence = serde_json::json!({
             "matchers": [{"name": name, "value": value, "isRegex": false}],
