@@ -64,6 +64,8 @@ fn check_advises_setup_for_what_has_changed_and_setup_corrects_it() -> Result<()
     )?;
     home.until(SCRAPED, |up| up.matches("=> 1").count() == 4)?;
 
+    // Alertmanager lost the Watchdog alert in its restart, and Prometheus repeats it only later.
+    home.until(CHECK, |said| !said.contains("failed"))?;
     let new = home.discord.add_webhook(true);
     home.first()
         .shell(&format!("echo {new} >/etc/gjallarhorn/discord-url"))?;
