@@ -92,11 +92,10 @@ fn member_counts(
             online,
         );
     }
-    out.push_some(
-        &f::STANDBY_SHORTAGE,
-        labels,
-        status.standby_shortage().filter(|_| is_dqlite),
-    );
+    // Only dqlite has standbys.
+    if is_dqlite {
+        out.push_some(&f::STANDBY_SHORTAGE, labels, status.standby_shortage());
+    }
 }
 
 fn members(assessment: &Assessment, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {

@@ -9,7 +9,8 @@ use crate::journal::Entry;
 
 /// The event of a body: a webhook, or bytes that cannot be parsed.
 pub(crate) fn event_of(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
-    let (source, delivery) = (source.to_owned(), delivery.clone());
+    let source = source.to_owned();
+    let delivery = delivery.clone();
     match parse(body, limits) {
         Ok(webhook) => Event::Received {
             source,

@@ -27,7 +27,9 @@ const MAX_LISTED: usize = 50;
 /// The routes.
 #[must_use]
 pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
-    let (shown, posted, asked) = (controls.clone(), controls.clone(), controls.clone());
+    let shown = controls.clone();
+    let posted = controls.clone();
+    let asked = controls.clone();
     [
         Route::get(PATH, move |request| {
             std::future::ready(show(&shown, &request.head))

@@ -78,7 +78,8 @@ impl Login {
             access: access.clone(),
             code: Mutex::default(),
         });
-        let (posted, asked) = (shown.clone(), shown.clone());
+        let posted = shown.clone();
+        let asked = shown.clone();
         [
             Route::get(PATH, move |request| {
                 std::future::ready(shown.show(&request.head))

@@ -156,7 +156,8 @@ async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
 }
 
 fn host(up: &Series, all: &[Series]) -> Host {
-    let (name, job) = (up.label("instance"), up.label("job"));
+    let name = up.label("instance");
+    let job = up.label("job");
     let values = |metric: &str, of: &str| -> Vec<String> {
         let is_meant = |one: &&Series| {
             ["__name__", "instance", "job"].map(|key| one.label(key)) == [metric, name, job]
