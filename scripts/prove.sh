@@ -78,10 +78,10 @@ ordinary_life() {
   tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases" AT_ONCE=4
 }
 
-# Tests that begin with the programs of 0.3.0.
-from_the_last_release() { # FILTERSET [NAME=VALUE...]
-  build e8e38c68
-  tests "$@" GJALLARHORN_RELEASES="$releases"
+# Tests that begin with the programs of a release. Those on Kubernetes take 0.3.0, because the upgrade from its chart has the most steps.
+from_release() { # RELEASE FILTERSET [NAME=VALUE...]
+  build "$1"
+  tests "${@:2}" GJALLARHORN_RELEASES="$releases"
 }
 
 # Describes each library of the product as cargo-semver-checks does. That program would check all dependencies anew for each crate.
@@ -286,11 +286,11 @@ step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backu
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
 needs=$node release_step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure|state)::/)'
 needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^kubernetes::advice::/)'
-needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_the_last_release 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|state|rights|secrets|argo_cd|flux)::/)'
+needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|state|rights|secrets|argo_cd|flux)::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
-needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_the_last_release 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
-needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_the_last_release 'test(/^kubernetes::flux::/)' AT_ONCE=2
-needs=./.git release_step 'a release in a registry and an apt source' from_the_last_release 'test(/^releases::publishing::/)'
+needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
+needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::flux::/)' AT_ONCE=2
+needs=./.git release_step 'a release in a registry and an apt source' from_release e6493dbe 'test(/^releases::publishing::/)'
 needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'

@@ -31,7 +31,7 @@ use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::tree;
 
 /// The commits of all releases, the oldest first.
-const RELEASES: [&str; 4] = [FIRST, "79700ba5", "f97d868a", "e8e38c68"];
+const RELEASES: [&str; 5] = [FIRST, "79700ba5", "f97d868a", "e8e38c68", "e6493dbe"];
 const FIRST: &str = "d73b1ff";
 const EXPORTER: &str = "gjallarhorn-exporter";
 const ROUTER: &str = "gjallarhorn-router";
@@ -42,6 +42,11 @@ type Lines = BTreeSet<String>;
 /// 0.2.0.
 fn fully_recorded() -> impl Iterator<Item = &'static str> {
     RELEASES.into_iter().skip(2)
+}
+
+/// The releases that store mutes and the router's last good file.
+fn since_0_4() -> impl Iterator<Item = &'static str> {
+    RELEASES.into_iter().skip(4)
 }
 
 fn recording(release: &str, name: &str) -> PathBuf {

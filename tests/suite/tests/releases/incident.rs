@@ -62,20 +62,35 @@ impl Incident {
             "NOON{:+}",
             i64::try_from(unix_now() / 3600 % 24)? - 12
         ));
-        let config = tree::read(&recording(release, "router.yaml"))?
-            .replace(
-                "FOLDER/",
-                &router.config().with_file_name("").to_string_lossy(),
-            )
-            .replace("MAIL_PORT", &mail.port().to_string())
-            .replace("PORT", &router.port.to_string());
-        fs::write(router.config(), config)?;
-        Ok(Self {
+        let incident = Self {
             release,
             discord,
             mail,
             router,
-        })
+        };
+        let config = tree::read(&recording(release, "router.yaml"))?;
+        fs::write(incident.router.config(), incident.filled(&config))?;
+        Ok(incident)
+    }
+
+    /// What differs between two runs, and its name in a recorded configuration.
+    pub(super) fn placeholders(&self) -> [(&'static str, String); 3] {
+        let folder = self.router.config().with_file_name("");
+        [
+            ("FOLDER/", folder.display().to_string()),
+            ("MAIL_PORT", self.mail.port().to_string()),
+            ("PORT", self.router.port.to_string()),
+        ]
+    }
+
+    /// A recorded configuration with the values of this run.
+    pub(super) fn filled(&self, config: &str) -> String {
+        let placeholders = self.placeholders();
+        placeholders
+            .iter()
+            .fold(config.to_owned(), |text, (name, value)| {
+                text.replace(name, value)
+            })
     }
 
     /// The part before the upgrade, with the program of the release.
@@ -99,6 +114,9 @@ impl Incident {
         if self.reads_reactions()? {
             self.discord.set_reactions(&with_reaction, &["👀"]);
             self.wait_for_edit(&with_reaction, "somebody is on it")?;
+        }
+        if let Some(muted) = self.mute()? {
+            self.wait_for_edit(&muted, "muted until it is fixed")?;
         }
         self.wait_until_sent(&["phone", "inbox"])?;
         self.discord.fail_all(Some(Fault::ServerError(503)));
@@ -152,6 +170,12 @@ impl Incident {
         // Only a router that remembers the reaction can notice that it is gone.
         if self.reads_reactions()? {
             self.wait_for_edit(&self.message("pool first")?.id, "nobody is on it any more")?;
+        }
+        if self.keeps_mutes() {
+            let page = http::get(&self.router.url("/"))?.text();
+            let muted = self.message("pool second")?;
+            ensure!(page.contains("🔕 until"), "the mute is lost: {page}");
+            ensure!(muted.content().starts_with("⏸️"), "{muted:?}");
         }
         // The journal now has rows of both releases.
         self.wait_until_sent(&["phone", "inbox"])?;
@@ -232,6 +256,21 @@ impl Incident {
 
     fn reads_reactions(&self) -> Result<bool> {
         Ok(yaml(&recording(self.release, "router.yaml"))?["reactions"] == true)
+    }
+
+    /// Before 0.4.0, a 🔕 was a silence in Alertmanager.
+    fn keeps_mutes(&self) -> bool {
+        since_0_4().any(|release| release == self.release)
+    }
+
+    /// Puts a 🔕 on the second alert, if the release keeps it. Returns the id of the message.
+    pub(super) fn mute(&self) -> Result<Option<String>> {
+        if !self.keeps_mutes() {
+            return Ok(None);
+        }
+        let id = self.message("pool second")?.id;
+        self.discord.set_reactions(&id, &["🔕"]);
+        Ok(Some(id))
     }
 
     fn wait_for_edit(&self, id: &str, text: &str) -> Result<()> {

@@ -15,6 +15,7 @@ use super::incident::{ENDINGS, Incident};
 use super::*;
 
 const FILES: [&str; 3] = ["journal.db", "journal.db-wal", "journal.lock"];
+const LAST_GOOD: &str = "last-good.yaml";
 
 /// What the targets had when the old router ended.
 #[derive(Serialize, Deserialize)]
@@ -35,6 +36,13 @@ pub(super) fn record(incident: &Incident, to: &Path) -> Result<()> {
             &mut GzEncoder::new(file, Compression::best()),
             &mut fs::File::create(to.join(format!("{name}.gz")))?,
         )?;
+    }
+    if let Ok(text) = tree::read(&incident.router.state().join(LAST_GOOD)) {
+        let general = incident
+            .placeholders()
+            .iter()
+            .fold(text, |text, (name, value)| text.replace(value, name));
+        fs::write(to.join(LAST_GOOD), general)?;
     }
     let messages = incident.discord.messages().into_iter();
     let discord = messages.map(|message| json!({"content": message.content(), "flags": message.versions[0].body["flags"].as_u64().unwrap_or(0)}));
@@ -70,6 +78,7 @@ fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String
         )?;
         ensure!(reply.status == 204, "{}", reply.text());
     }
+    incident.mute()?;
     // The recording gets older every day. One more event moves all its times to a minute ago.
     let now = i64::try_from(unix_now())?;
     let event = json!({"ClockSet": {"by_ms": (now - 60 - i64::try_from(sent.at)?) * 1000}});
@@ -139,6 +148,22 @@ fn what_waited_arrives_nothing_rings_twice_and_old_messages_turn_green() -> Resu
         );
         incident.finish(&mail_ids)
     })
+}
+
+#[test]
+fn the_last_good_file_of_a_release_runs_in_place_of_a_bad_one() -> Result<()> {
+    for release in since_0_4() {
+        let (mut incident, _) = restored(release, "stopped")?;
+        let copy = tree::read(&recording(release, "stopped").join(LAST_GOOD))?;
+        let state = incident.router.state();
+        fs::write(state.join(LAST_GOOD), incident.filled(&copy))?;
+        let bad = format!("state_dir: {}\ndiscrod: {{}}\n", state.display());
+        fs::write(incident.router.config(), bad)?;
+        incident.router.start()?;
+        incident.message("the last good one runs")?;
+        incident.message("pool third")?;
+    }
+    Ok(())
 }
 
 #[test]
