@@ -6,6 +6,7 @@
 
 pub(crate) mod evidence;
 pub(crate) mod grafana;
+mod most_severe;
 mod parse;
 mod rfc3339;
 mod trim;
@@ -88,15 +89,15 @@ pub enum Status {
     Resolved,
 }
 
-/// How much of a webhook is read. Beyond `alerts` they are counted as truncated; everything else is
-/// refused or cut.
+/// How much of a webhook is read. Beyond `alerts` the least severe are counted as truncated;
+/// everything else is refused or cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// Bytes of the body.
     pub bytes: usize,
     /// Nesting of arrays and objects.
     pub depth: usize,
-    /// Alerts of one webhook.
+    /// Alerts of one webhook. One with more than 16 labels and annotations counts several times.
     pub alerts: usize,
     /// Labels, and annotations, of one alert.
     pub labels: usize,

@@ -3,12 +3,13 @@
 
 use serde::de::IgnoredAny;
 
+use super::most_severe::MostSevere;
 use super::wire::{WireAlert, WireWebhook};
 use super::{Alert, Limits, Status, Webhook, rfc3339, trim};
 use crate::names::hash;
 
 /// Reads one webhook. Unknown fields are ignored, missing ones and those of another type are empty,
-/// alerts beyond the limit are counted in `truncated_alerts`.
+/// the least severe alerts beyond the limit are counted in `truncated_alerts`.
 ///
 /// # Errors
 /// When the bytes are too many, no UTF-8, too deep, no JSON or hold no alerts; each with the
@@ -35,7 +36,12 @@ pub fn parse(body: &[u8], limits: &Limits) -> Result<Webhook, ParseError> {
             near: near(body, 0),
         });
     }
-    Ok(webhook(wire, limits))
+    // The alerts are read in a second pass, which knows the limit.
+    let (alerts, beyond) = match wire.alerts {
+        Some(_) => MostSevere::of(text, limits).map_err(|error| not_json(text, &error))?,
+        None => (Vec::new(), 0),
+    };
+    Ok(webhook(wire, alerts, beyond, limits))
 }
 
 /// Deep nesting is refused before the JSON reader recurses into it.
@@ -63,18 +69,20 @@ fn check_depth(body: &[u8], limit: usize) -> Result<(), ParseError> {
     Ok(())
 }
 
+fn not_json(text: &str, error: &serde_json::Error) -> ParseError {
+    let before: usize = text
+        .split_inclusive('\n')
+        .take(error.line().saturating_sub(1))
+        .map(str::len)
+        .sum();
+    ParseError::NotJson {
+        problem: error.to_string(),
+        near: near(text.as_bytes(), before + error.column()),
+    }
+}
+
 fn read_json(text: &str) -> Result<WireWebhook, ParseError> {
-    let wrong = |error: serde_json::Error| {
-        let before: usize = text
-            .split_inclusive('\n')
-            .take(error.line().saturating_sub(1))
-            .map(str::len)
-            .sum();
-        ParseError::NotJson {
-            problem: error.to_string(),
-            near: near(text.as_bytes(), before + error.column()),
-        }
-    };
+    let wrong = |error| not_json(text, &error);
     if !text.trim_start().starts_with('{') {
         serde_json::from_str::<IgnoredAny>(text).map_err(wrong)?;
         return Err(ParseError::NoWebhook {
@@ -84,10 +92,7 @@ fn read_json(text: &str) -> Result<WireWebhook, ParseError> {
     serde_json::from_str(text).map_err(wrong)
 }
 
-fn webhook(wire: WireWebhook, limits: &Limits) -> Webhook {
-    let mut alerts = wire.alerts.unwrap_or_default();
-    let beyond = alerts.len().saturating_sub(limits.alerts);
-    alerts.truncate(limits.alerts);
+fn webhook(wire: WireWebhook, alerts: Vec<Alert>, beyond: usize, limits: &Limits) -> Webhook {
     Webhook {
         group_key: trim::text(wire.group_key.unwrap_or_default().0, limits.value),
         receiver: trim::text(unquoted(&wire.receiver.0), limits.value),
@@ -99,14 +104,11 @@ fn webhook(wire: WireWebhook, limits: &Limits) -> Webhook {
         route_labels: trim::labels(wire.route_labels.0, limits),
         external_url: trim::text(wire.external_url.0, limits.value),
         notification_reason: trim::text(wire.notification_reason.0, limits.value),
-        alerts: alerts
-            .into_iter()
-            .map(|alert| read_alert(alert, limits))
-            .collect(),
+        alerts,
     }
 }
 
-fn read_alert(wire: WireAlert, limits: &Limits) -> Alert {
+pub(super) fn read_alert(wire: WireAlert, limits: &Limits) -> Alert {
     let status = status(&wire.status.0);
     let labels = trim::labels(wire.labels.0, limits);
     let fingerprint = match wire.fingerprint.0 {

@@ -204,3 +204,35 @@ proptest::proptest! {
         proptest::prop_assert_eq!(parse(&body[..cut], &LIMITS).is_ok(), cut >= body.trim_ascii_end().len());
     }
 }
+
+#[test]
+fn the_most_severe_alerts_stay_in_their_order() {
+    let alert = |severity: &str, status: &str| {
+        format!(r#"{{"status": "{status}", "labels": {{"severity": "{severity}"}}}}"#)
+    };
+    let mut alerts = vec![alert("critical", "resolved"), alert("info", "firing")];
+    alerts.extend(vec![alert("warning", "firing"); 5]);
+    alerts.push(alert("critical", "firing"));
+    let limits = Limits {
+        alerts: 3,
+        ..Limits::default()
+    };
+    let body = format!(r#"{{"alerts": [{}]}}"#, alerts.join(","));
+    let hook = parse(body.as_bytes(), &limits).unwrap();
+    let kept = hook.alerts.iter().map(|alert| &alert.labels["severity"]);
+    assert_eq!(Vec::from_iter(kept), ["warning", "warning", "critical"]);
+    assert_eq!(hook.truncated_alerts, 5);
+}
+
+#[test]
+fn alerts_with_many_labels_count_several_times() {
+    let labels = (0..40).map(|number| format!(r#""l{number}": "v""#));
+    let alert = format!(r#"{{"labels": {{{}}}}}"#, Vec::from_iter(labels).join(","));
+    let limits = Limits {
+        alerts: 9,
+        ..Limits::default()
+    };
+    let body = format!(r#"{{"alerts": [{}]}}"#, vec![alert; 9].join(","));
+    let hook = parse(body.as_bytes(), &limits).unwrap();
+    assert_eq!((hook.alerts.len(), hook.truncated_alerts), (3, 6));
+}

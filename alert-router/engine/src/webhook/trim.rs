@@ -2,9 +2,10 @@
 //! for the whole.
 
 use super::{Labels, Limits, evidence};
+use crate::state::subject::SUBJECTS;
 
 /// Labels the engine decides by: they are kept even when there are too many.
-const NEEDED: [&str; 8] = [
+const NEEDED: [&str; 9] = [
     "alertname",
     "severity",
     "node",
@@ -12,8 +13,13 @@ const NEEDED: [&str; 8] = [
     "summary",
     "action",
     "nodes",
+    SUBJECTS,
     evidence::ANNOTATION,
 ];
+
+pub(super) fn is_needed(name: &str) -> bool {
+    NEEDED.contains(&name)
+}
 
 /// At most `limit` bytes, cut between characters.
 pub(super) fn text(mut text: String, limit: usize) -> String {
@@ -45,14 +51,11 @@ pub(super) fn annotations(all: Labels, limits: &Limits) -> Labels {
 /// Labels or annotations within the limits: long ones cut, the last ones left out.
 pub(super) fn labels(mut all: Labels, limits: &Limits) -> Labels {
     if all.len() > limits.labels {
-        let needed = all
-            .keys()
-            .filter(|name| NEEDED.contains(&name.as_str()))
-            .count();
+        let needed = all.keys().filter(|name| is_needed(name)).count();
         let mut room = limits.labels.saturating_sub(needed);
         all.retain(|name, _| {
-            let kept = NEEDED.contains(&name.as_str()) || room > 0;
-            room = room.saturating_sub(usize::from(kept && !NEEDED.contains(&name.as_str())));
+            let kept = is_needed(name) || room > 0;
+            room = room.saturating_sub(usize::from(kept && !is_needed(name)));
             kept
         });
     }

@@ -9,6 +9,11 @@ use std::fmt;
 use serde::Deserialize;
 use serde::de::{Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 
+use super::trim;
+
+/// The most entries of an object that are read before it is trimmed.
+const MAX_PAIRS: usize = 4096;
+
 #[derive(Deserialize, Default)]
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct WireWebhook {
@@ -24,7 +29,7 @@ pub(super) struct WireWebhook {
     pub(super) external_url: Text,
     #[serde(rename = "notification_reason")]
     pub(super) notification_reason: Text,
-    pub(super) alerts: Option<Vec<WireAlert>>,
+    pub(super) alerts: Option<IgnoredAny>,
 }
 
 #[derive(Deserialize, Default)]
@@ -128,8 +133,10 @@ impl<'de> Visitor<'de> for AnyValue<'_> {
 
     fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<String, A::Error> {
         if let Some(pairs) = self.0 {
-            while let Some((name, Text(value))) = entries.next_entry()? {
-                pairs.insert(name, value);
+            while let Some((name, Text(value))) = entries.next_entry::<String, _>()? {
+                if pairs.len() < MAX_PAIRS || trim::is_needed(&name) {
+                    pairs.insert(name, value);
+                }
             }
         } else {
             IgnoredAny.visit_map(entries)?;

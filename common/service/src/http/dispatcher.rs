@@ -7,10 +7,11 @@ use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::body::{Body as _, Bytes, Incoming};
 use hyper::header::{self, HeaderValue};
 use hyper::{Method, Response};
+use tokio::sync::SemaphorePermit;
 
 use super::connections::Connections;
 use super::request::{Answer, Head, Request};
-use super::site::{Guard, Prefix, Route, Site};
+use super::site::{Guard, Prefix, Route, SHARES, Site};
 use super::timeouts::Limits;
 use super::web_config::Protection;
 use super::{builtin, prefix};
@@ -20,6 +21,8 @@ use super::{builtin, prefix};
 const DISCARD_BYTES: usize = 1024 * 1024;
 /// How much of a body that is too large is read for [`Route::oversized`].
 const BEGINNING_BYTES: usize = 64 * 1024;
+/// A body up to this size is read at once, however many others are.
+const SMALL_BYTES: u64 = 64 * 1024;
 const DISCARD_DEADLINE: Duration = Duration::from_secs(1);
 
 const DRAIN_MOST: Duration = Duration::from_secs(4);
@@ -190,6 +193,13 @@ impl Dispatcher {
                 .await;
             return refuse(answer, body);
         }
+        let Ok(_room) = tokio::time::timeout(route.body_deadline, room_for(route, &body)).await
+        else {
+            return refuse(
+                Answer::text(503, "other large bodies are being read\n"),
+                body,
+            );
+        };
         match read_body(route, &head, body).await {
             Ok(body) => self.call(route, Request { head, body }).await.into(),
             Err(outcome) => outcome,
@@ -211,6 +221,19 @@ fn is_cross_site(head: &Head) -> bool {
         && head
             .header("sec-fetch-site")
             .is_some_and(|site| site == "cross-site")
+}
+
+/// Waits until the large bodies of a route, with this one, are together within its limit. A small
+/// body never waits, and one that is too large is not read.
+async fn room_for<'a>(route: &'a Route, body: &Incoming) -> Option<SemaphorePermit<'a>> {
+    let limit = route.body_limit as u64;
+    let bytes = body.size_hint().exact().unwrap_or(limit);
+    if bytes <= SMALL_BYTES || bytes > limit {
+        return None;
+    }
+    let share = bytes.saturating_mul(u64::from(SHARES)).div_ceil(limit);
+    let share = u32::try_from(share).map_or(SHARES, |share| share.min(SHARES));
+    route.room.acquire_many(share).await.ok()
 }
 
 /// Reads the whole body, within the route's limit and deadline.

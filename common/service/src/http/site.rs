@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hyper::Method;
+use tokio::sync::Semaphore;
 
 use super::request::{Answer, Head, Request};
 
@@ -154,6 +155,9 @@ impl Site {
     }
 }
 
+/// Into so many parts the limit of a route is divided among its requests.
+pub(super) const SHARES: u32 = 1024;
+
 /// A path that only this program serves.
 #[derive(Clone)]
 pub struct Route {
@@ -161,6 +165,8 @@ pub struct Route {
     pub(super) path: String,
     pub(super) below: bool,
     pub(super) body_limit: usize,
+    /// The parts of `body_limit` that no request uses at the moment.
+    pub(super) room: Arc<Semaphore>,
     pub(super) body_deadline: Duration,
     pub(super) guard: Option<Guard>,
     pub(super) oversized: Option<Oversized>,
@@ -197,6 +203,7 @@ impl Route {
             path: path.to_owned(),
             below: false,
             body_limit: 64 * 1024,
+            room: Arc::new(Semaphore::new(SHARES as usize)),
             body_deadline: Duration::from_secs(10),
             guard: None,
             oversized: None,
@@ -228,7 +235,8 @@ impl Route {
         self
     }
 
-    /// Sets the largest body in bytes; the default is 64 KiB. More gets status 413.
+    /// Sets the largest body in bytes; the default is 64 KiB. More gets status 413. Bodies above
+    /// 64 KiB wait for each other, so that together they are within the limit too.
     #[must_use]
     pub fn body_limit(mut self, bytes: usize) -> Route {
         self.body_limit = bytes;
