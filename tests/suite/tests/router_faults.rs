@@ -13,12 +13,13 @@ use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::{free_port, temporary};
 use gjallarhorn_rig::smtp::Scripted;
-use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
+use gjallarhorn_router::ledger::rfc3339;
 use serde_json::json;
 
 use crate::actions::webhook;
 use crate::kubernetes::stack_values;
-use crate::lost_end::send;
+use crate::lost_end::{post, send};
 
 struct Scene {
     phone: Peer,
@@ -162,6 +163,81 @@ fn a_bad_file_rings_at_a_reload_and_the_last_good_one_runs_after_a_restart() -> 
 }
 
 #[test]
+fn a_file_that_has_lost_its_last_target_rings_and_the_copy_stays() -> Result<()> {
+    let mut scene = Scene::start()?;
+    let good = fs::read_to_string(scene.router.config())?;
+    let copy = scene.router.state().join("last-good.yaml");
+    let kept = fs::read(&copy)?;
+    fs::write(scene.router.config(), "")?;
+    let token = format!("Bearer {}", scene.router.token());
+    let refused = http::post(
+        &scene.router.url("/-/reload"),
+        &[("Authorization", &token)],
+        b"",
+    )?;
+    ensure!(
+        refused.text().contains("has lost its last target"),
+        "{}",
+        refused.text()
+    );
+    ensure!(scene.shows('🔴', "refused its new configuration")?.rang());
+
+    let (cut, _) = good.split_once("discord:").context("no target")?;
+    ensure!(!cut.contains("mail:") && cut.contains("state_dir"), "{cut}");
+    fs::write(scene.router.config(), cut)?;
+    scene.router.kill()?;
+    scene.router.start()?;
+    scene.shows('🔴', "the last good one runs")?;
+    scene.lose_disk()?;
+    scene.shows('🔴', "pool tank")?;
+    for verb in ["check", "status", "reload"] {
+        let said = scene.failure(verb)?;
+        ensure!(said.contains("has lost its last target"), "{verb}: {said}");
+    }
+    ensure!(fs::read(&copy)? == kept);
+
+    // Both ways out that the message names.
+    fs::copy(&copy, scene.router.config())?;
+    scene.run("reload")?;
+    scene.shows('✅', "runs with its configuration")?;
+    fs::write(scene.router.config(), cut)?;
+    fs::remove_file(&copy)?;
+    scene.run("reload").map(drop)
+}
+
+#[test]
+fn another_secret_does_not_end_the_alert_about_a_deleted_webhook() -> Result<()> {
+    let scene = Scene::start()?;
+    scene.phone.delete_webhook();
+    scene.lose_disk()?;
+    scene.mails("phone takes no more messages")?;
+    let tries = scene.phone.requests().len();
+    fs::write(
+        scene.router.token_file(),
+        "fedcba9876543210fedcba9876543210",
+    )?;
+    // The router looks at its secrets every 30 seconds.
+    until("another try", 2 * DEFAULT_TIMEOUT, || {
+        (scene.phone.requests().len() > tries).then_some(())
+    })?;
+    let history = scene.run("history")?;
+    ensure!(
+        history.matches("takes no more messages").count() == 1,
+        "{history}"
+    );
+    let mails = scene.mail.mailbox();
+    ensure!(
+        !mails
+            .iter()
+            .any(|mail| mail.everything().contains("takes messages again"))
+    );
+    let url = scene.phone.add_webhook(true);
+    fs::write(scene.router.config().with_file_name("webhook"), url)?;
+    scene.run("reload")?;
+    scene.mails("phone takes messages again").map(drop)
+}
+
+#[test]
 fn a_new_installation_refuses_a_bad_file_and_a_missing_secret() -> Result<()> {
     let scene = Scene::prepare(None)?;
     scene.edit("/webhook\n", "/missing\n")?;
@@ -265,17 +341,20 @@ fn with_the_values_of_the_stack_alertmanager_says_that_the_router_is_down() -> R
     for name in ["PoolDegraded", "RouterDown"] {
         send(&alertmanager, name)?;
     }
-    let is_it = |message: &Message| {
-        message.rang()
-            && message
-                .everything()
-                .contains("does not see the alert router")
+    // A lock screen shows only the name of its sender.
+    let from = |name: &'static str| {
+        let is_it =
+            |message: &Message| message.rang() && message.versions[0].body["username"] == name;
+        let found = phone.wait_for_message(name, 2 * DEFAULT_TIMEOUT, is_it);
+        found.with_context(|| alertmanager.log())
     };
-    phone
-        .wait_for_message("the ring", DEFAULT_TIMEOUT, is_it)
-        .with_context(|| alertmanager.log())?;
+    from("🔴 Alert router does not answer, alerts may be missing")?;
+    let labels = json!({"alertname": "RouterDown", "instance": "odin", "severity": "critical"});
+    let end = json!({"labels": labels, "startsAt": "2026-01-05T02:10:00Z", "endsAt": rfc3339(i64::try_from(unix_now())? * 1000)});
+    post(&alertmanager, &json!([end]))?;
+    from("⚪ Router down alert has ended")?;
     ensure!(
-        phone.messages().len() == 1 && !alertmanager.log().contains("level=error"),
+        phone.messages().len() == 2 && !alertmanager.log().contains("level=error"),
         "{}",
         alertmanager.log()
     );

@@ -43,6 +43,26 @@ pub(crate) fn load(source: &Source) -> Option<Content> {
     copy.content().ok()
 }
 
+/// What is wrong if a configuration has no target, and the copy has one. An empty or cut file is
+/// valid, and would end all alerts. Blocks.
+pub(crate) fn lost_targets(source: &Source, config: &Config) -> Option<String> {
+    if config.remote_targets().next().is_some() {
+        return None;
+    }
+    let last = load(source)?.config;
+    last.remote_targets().next()?;
+    let what = match source.file() {
+        Some(_) => "has lost its last target",
+        None => "is gone",
+    };
+    let path = source.usual_path().display();
+    let copy = last.state_dir.join(NAME);
+    let copy = copy.display();
+    Some(format!(
+        "{path} {what}. Restore it from {copy}. To run without a target, delete that copy"
+    ))
+}
+
 /// Deletes the copy, so that the next start has only the file.
 pub(crate) fn forget(config: &Config) {
     let _ = std::fs::remove_file(config.state_dir.join(NAME));

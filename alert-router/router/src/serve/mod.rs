@@ -61,8 +61,9 @@ pub(crate) async fn serve(loader: Loader, mut settings: Settings, sockets: Socke
     let mut core = Core::start(&settings).await?;
     let mut signals = Signals::install().context("install the signal handlers")?;
     let (next, mut reloads) = mpsc::unbounded_channel();
-    let reload = Reload {
+    let mut reload = Reload {
         loader,
+        state_dir: core.storage.state_dir.clone(),
         sockets: Arc::new(Mutex::new(sockets)),
         next,
     };
@@ -83,6 +84,7 @@ pub(crate) async fn serve(loader: Loader, mut settings: Settings, sockets: Socke
         } else {
             core.stop().await;
             core = Core::start(&settings).await?;
+            reload.state_dir.clone_from(&core.storage.state_dir);
         }
     }
 }
@@ -91,6 +93,8 @@ pub(crate) async fn serve(loader: Loader, mut settings: Settings, sockets: Socke
 #[derive(Clone)]
 struct Reload {
     loader: Loader,
+    /// That of the settings in force.
+    state_dir: PathBuf,
     sockets: Arc<Mutex<Sockets>>,
     next: mpsc::UnboundedSender<Settings>,
 }
@@ -98,7 +102,7 @@ struct Reload {
 impl Reload {
     /// Blocks.
     fn run(&self) -> Result<()> {
-        let settings = self.loader.reload(|addresses| {
+        let settings = self.loader.reload(&self.state_dir, |addresses| {
             let sockets = lock(&self.sockets);
             sockets.may_change_to(addresses)
         })?;

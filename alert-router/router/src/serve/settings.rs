@@ -53,7 +53,7 @@ pub(crate) struct Refusal {
 impl Loader {
     /// The settings and the sockets for a start.
     pub(crate) fn start(&self) -> Result<(Settings, Sockets), Refusal> {
-        let file = self.read_file();
+        let file = self.read_file(&self.source);
         let is_in_file = file.is_err();
         let content = file.as_ref().ok().cloned();
         let error = match file.and_then(|content| bound(self.whole(content)?)) {
@@ -70,9 +70,9 @@ impl Loader {
             );
             return Ok(started);
         }
-        // The file was deleted with its secrets, so the person wants the defaults.
-        if self.source.file().is_none()
-            && let Ok(content) = self.source.content()
+        // The targets were deleted with their secrets, so the person wants none.
+        if let Ok(content) = self.source.content()
+            && content.config.remote_targets().next().is_none()
             && let Ok(started) = self.whole(content).and_then(bound)
         {
             return Ok(started);
@@ -81,25 +81,29 @@ impl Loader {
         Err(Refusal { error, is_in_file })
     }
 
-    /// The settings for a reload. `may_listen` tries their addresses.
-    pub(super) fn reload(&self, may_listen: impl Fn(&[String]) -> Result<()>) -> Result<Settings> {
-        let settings = self.whole(self.read_file()?)?;
+    /// The settings for a reload of a router with this `state_dir`. `may_listen` tries their
+    /// addresses.
+    pub(super) fn reload(
+        &self,
+        state_dir: &Path,
+        may_listen: impl Fn(&[String]) -> Result<()>,
+    ) -> Result<Settings> {
+        // A damaged file may no longer say where its copy is.
+        let mut of_copy = self.source.clone();
+        of_copy.overrides.state_dir = Some(state_dir.to_owned());
+        let settings = self.whole(self.read_file(&of_copy)?)?;
         may_listen(&settings.content.config.listen)?;
         last_good::store(&self.source, &settings.content);
         Ok(settings)
     }
 
-    fn read_file(&self) -> Result<Content> {
+    /// `of_copy` leads to the last good file.
+    fn read_file(&self, of_copy: &Source) -> Result<Content> {
         let content = self.source.content().map_err(anyhow::Error::from_boxed)?;
-        // The defaults have no target.
-        if self.source.file().is_none()
-            && let Some(last) = last_good::load(&self.source)
-            && last.config.remote_targets().next().is_some()
-        {
-            let path = self.source.usual_path().display();
-            return Err(anyhow!("{path} is gone. Restore it, or create it empty"));
+        match last_good::lost_targets(of_copy, &content.config) {
+            Some(mistake) => Err(anyhow!(mistake)),
+            None => Ok(content),
         }
-        Ok(content)
     }
 
     /// The settings, if nothing is missing.

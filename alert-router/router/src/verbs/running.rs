@@ -25,6 +25,8 @@ const SWITCH: u64 = 15;
 pub(super) enum Verdict {
     Same,
     Other,
+    /// The file has lost its last target, so the router refuses it.
+    Damaged,
     /// It could not use a file that the configuration names.
     Incomplete,
     /// No router answers the question. One of an earlier release does not know it.
@@ -36,6 +38,12 @@ impl Verdict {
     pub(super) fn mistake(self) -> Option<String> {
         let what = match self {
             Verdict::Other => "the running router has another configuration than the file",
+            Verdict::Damaged => {
+                let advice = COMMANDS.replace("gjallarhorn-router check");
+                return Some(format!(
+                    "the file has lost its last target. Run: sudo {advice}"
+                ));
+            }
             Verdict::Incomplete => {
                 "the running router could not read one of its secrets or certificates"
             }
@@ -57,6 +65,9 @@ pub(super) fn compare(options: &Options) -> Verdict {
     let Ok(file) = serve::source(options).content() else {
         return Verdict::Unknown;
     };
+    if last_good::lost_targets(&serve::source(options), &file.config).is_some() {
+        return Verdict::Damaged;
+    }
     let mut configs = last_config(options)
         .into_iter()
         .chain([file.config.clone()]);

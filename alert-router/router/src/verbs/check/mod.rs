@@ -30,7 +30,7 @@ mod tests;
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Result, anyhow};
 use gjallarhorn_client::Proxies;
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::environment;
@@ -40,8 +40,8 @@ use super::cli::{CheckOptions, Options};
 use super::{FAILED, WRONG, complain, print, read_config, running, serve, setup};
 use crate::config::file::Config;
 use crate::pages;
-use crate::serve::heartbeat;
 use crate::serve::reload::DEFAULT_FILE;
+use crate::serve::{heartbeat, last_good};
 use chain::Chain;
 use finding::{Finding, Tally};
 
@@ -60,6 +60,10 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     let Some(config) = read_config(&source) else {
         return WRONG.into();
     };
+    if let Some(mistake) = last_good::lost_targets(&source, &config) {
+        complain(anyhow!(mistake).as_ref());
+        return WRONG.into();
+    }
     print(&match source.file() {
         Some(file) => format!("configuration: {} is good\n", file.display()),
         None => format!("configuration: defaults, there is no {DEFAULT_FILE}\n"),

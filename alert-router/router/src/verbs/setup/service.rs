@@ -35,9 +35,8 @@ pub(super) fn mistake(path: &Path) -> Option<String> {
 /// # Errors
 /// It does not start or does not answer; the error says where to look.
 pub(super) fn restart(config: &Config) -> Result<()> {
-    let path = Path::new(DEFAULT_FILE);
-    // The router would take a file that was deleted on purpose for one that was lost.
-    if !path.exists() {
+    // The router would take a file whose targets were removed on purpose for a damaged one.
+    if config.remote_targets().next().is_none() {
         last_good::forget(config);
     }
     system::restart(UNIT)?;
@@ -58,7 +57,7 @@ pub(super) fn restart(config: &Config) -> Result<()> {
         format!("{UNIT} runs, but {url} does not answer; its log: journalctl -u {UNIT} -n 20")
     })?;
     ensure!(
-        mistake(path).is_none(),
+        mistake(Path::new(DEFAULT_FILE)).is_none(),
         "{UNIT} cannot use its file, and runs with an earlier one; its log: journalctl -u {UNIT} -n 20"
     );
     print(&format!("{UNIT} was restarted and answers\n"));
