@@ -70,7 +70,8 @@ pub enum Event {
         /// By how many milliseconds; negative if it was set back.
         by_ms: i64,
     },
-    /// A stopped target was given a new configuration, or a person wants it to be tried again.
+    /// A stopped target has answered a request that is no notification. This ends the alert about
+    /// it. To have it only tried again, apply [`Event::Configured`].
     Resumed {
         /// The target.
         target: TargetName,

@@ -124,7 +124,9 @@ fn target_stopped<'a>(target: &TargetName, reason: &'a str) -> OwnAlert<'a> {
         severity: Severity::Critical,
         about: format!("{TARGET}{target}"),
         summary: format!("{target} takes no more messages: {reason}. Its alerts wait"),
-        action: format!("Give {target} a working address or credential, then reload the router"),
+        action: format!(
+            "Give {target} a working address or credential, reload the router, and run `gjallarhorn-router send-test`"
+        ),
         resolved: format!("{target} takes messages again"),
         description: Some(reason),
         host: None,
@@ -383,12 +385,12 @@ impl State {
         self.end_all(context, &ids, Ending::Removed, why);
     }
 
-    /// A stopped target was given a new configuration, or a person wants it to be tried again.
+    /// A stopped target has answered a request that is no notification.
     pub(crate) fn resume(&mut self, context: &mut Context<'_>, target: &TargetName) {
         if let Some(target_state) = self.target_states.get_mut(target) {
             target_state.not_before = context.at;
         }
-        self.end_stopped_target(context, target, "it is tried again on request");
+        self.end_stopped_target(context, target, "it answers again");
     }
 
     /// Ends the alert about a stopped target. Does nothing if the target was not stopped.

@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::Result;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{OpenMessage, ReactionChange, ReactionSilence, TargetName};
+use gjallarhorn_service::secret::Secret;
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 
@@ -37,8 +38,8 @@ struct Reader {
     asked: BTreeMap<String, (Instant, Option<OpenMessage>)>,
     requests: u64,
     alertmanager_failed_at: Option<Instant>,
-    /// When the webhook was last found to be gone, or last tried since.
-    tried_at: Option<Instant>,
+    /// When the webhook was last found to be gone, or last tried since, and its URL then.
+    tried: Option<(Instant, Option<Secret>)>,
 }
 
 /// Runs until it is aborted. It sends no request while reactions are off, or no message takes
@@ -57,7 +58,7 @@ pub(super) async fn run(
         asked,
         requests: 0,
         alertmanager_failed_at: None,
-        tried_at: None,
+        tried: None,
     };
     let (mut pause, mut asked_at) = (PAUSE, Instant::now());
     loop {
@@ -72,7 +73,7 @@ pub(super) async fn run(
                 Err(error) => {
                     let reason = reader.webhook.secrets.scrub(&format!("{error:#}"));
                     warn!(target_name = %reader.target, reason, "cannot read or confirm reactions");
-                    reader.tried_at = Some(Instant::now());
+                    reader.tried = Some((Instant::now(), reader.webhook.secret()));
                     stop_if_gone(&reader.events, &reader.target, &error).await;
                     MAX_PAUSE.min(pause * 2)
                 }
@@ -146,10 +147,13 @@ impl Reader {
         let shared = &self.webhook.shared;
         let status = shared.engine().status(&self.target, shared.clock.now());
         let is_idle = status.is_some_and(|one| one.stopped && one.waiting == 0 && !one.in_flight);
-        if !is_idle || self.tried_at.is_some_and(|at| at.elapsed() < STOPPED) {
+        // A new URL is tried at once.
+        let url = self.webhook.secret();
+        let tried = self.tried.as_ref();
+        if !is_idle || tried.is_some_and(|(at, old)| at.elapsed() < STOPPED && *old == url) {
             return;
         }
-        self.tried_at = Some(Instant::now());
+        self.tried = Some((Instant::now(), url));
         if self.webhook.exists().await {
             let target = self.target.clone();
             let _ = self.events.apply(Event::Resumed { target }).await;

@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::config::{config_file, load, load_with_text};
 use gjallarhorn_service::secret::environment;
 use tokio::task::JoinSet;
@@ -137,11 +136,11 @@ pub fn watch_secrets(
                 continue;
             }
             info!(changed, "secrets were read again");
-            for (target, _) in metrics_page::targets(&shared)
-                .into_iter()
-                .filter(|(_, status)| status.stopped)
-            {
-                let _ = events.apply(Event::Resumed { target }).await;
+            let mut targets = metrics_page::targets(&shared).into_iter();
+            // The secret may be another one's, so only the target's answer ends the alert about it.
+            if targets.any(|(_, status)| status.stopped) {
+                let configured = shared.engine().event_for_policy();
+                let _ = events.apply(configured).await;
             }
         }
     });

@@ -6,7 +6,7 @@ use std::time::Duration;
 use gjallarhorn_client::{Client, Method};
 use gjallarhorn_engine::{DiscordMessage, Draft, Notification, Outcome, Severity};
 use gjallarhorn_service::lock;
-use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_service::secret::{Secret, SecretFile};
 
 use super::rate_limiter::{RateLimit, RateLimiter, Route};
 use super::request::{self, Body, send};
@@ -188,12 +188,14 @@ impl Webhook {
     }
 
     pub(super) fn url(&self) -> Result<WebhookUrl, String> {
-        let secret = self
-            .secrets
-            .get(&self.url_file)
-            .ok_or("the webhook URL was not read")?;
+        let secret = self.secret().ok_or("the webhook URL was not read")?;
         WebhookUrl::parse(&secret, self.thread)
             .map_err(|error| format!("{}: {error}", self.url_file))
+    }
+
+    /// The content of the file with its URL, as it was last read.
+    pub(crate) fn secret(&self) -> Option<Secret> {
+        self.secrets.get(&self.url_file)
     }
 
     fn route(&self, edits: Option<&str>) -> Route {
