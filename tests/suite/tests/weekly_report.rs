@@ -1,13 +1,14 @@
 //! The weekly report in Discord and as a mail. `--nocapture` shows both.
 
 use std::fmt::Write as _;
+use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::chain::{Prometheus, Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::place::free_port;
 use gjallarhorn_rig::smtp::Scripted;
-use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, never, unix_now, until};
 use serde_json::{Value, json};
 
 use crate::actions::webhook;
@@ -16,7 +17,48 @@ const HOUR: u64 = 3600;
 const DAY: u64 = 24 * HOUR;
 const WATCHDOG: &str = r#"{"version": "4", "groupKey": "w", "alerts": [{"status": "firing", "labels": {"alertname": "Watchdog"}}]}"#;
 
-/// The text of the mail that a new router sends after these webhooks. It must be sent once, and
+/// Gives a router the journal of one whose targets have got a report before.
+fn add_last_week(router: &mut Router) -> Result<()> {
+    router.start()?;
+    router.terminate(DEFAULT_TIMEOUT)?;
+    let journal = rusqlite::Connection::open(router.state().join("journal.db"))?;
+    let next = "SELECT MAX(seq) + 1 FROM (SELECT seq FROM event UNION SELECT seq FROM checkpoint)";
+    let now = unix_now();
+    for target in ["phone", "inbox"] {
+        let event = json!({"WeeklyReportSent": {"target": target, "day": "2026-01-04"}});
+        journal.execute_batch(&format!(
+            "INSERT INTO event VALUES(({next}), {now}000, 'weekly-report-sent', CAST('{event}' AS BLOB))"
+        ))?;
+    }
+    Ok(())
+}
+
+/// A later report follows the first Watchdog alert within seconds.
+#[test]
+fn the_first_report_does_not_come_while_setup_runs_its_test() -> Result<()> {
+    for is_first in [true, false] {
+        let phone = Peer::start(Limits::documented())?;
+        let wiring = Wiring {
+            further: "weekly_report: [phone]\n".to_owned(),
+            ..Wiring::default()
+        };
+        let mut router = Router::prepare(&wiring.to_discord(&phone))?;
+        if !is_first {
+            add_last_week(&mut router)?;
+        }
+        router.start()?;
+        router.post(WATCHDOG.as_bytes())?;
+        let report = || router.log().find("weekly report sent");
+        if is_first {
+            never("the report", Duration::from_secs(8), report)?;
+        } else {
+            until("the report", DEFAULT_TIMEOUT, report)?;
+        }
+    }
+    Ok(())
+}
+
+/// The text of the mail that a router sends after these webhooks. It must be sent once, and
 /// Discord's message must be silent.
 #[expect(clippy::print_stdout, reason = "a person can look at the report")]
 fn report(prometheus: u16, webhooks: &[Value]) -> Result<String> {
@@ -29,6 +71,7 @@ fn report(prometheus: u16, webhooks: &[Value]) -> Result<String> {
         ..Wiring::default()
     };
     let mut router = Router::prepare(&wiring.to_discord(&phone))?;
+    add_last_week(&mut router)?;
     router.start()?;
     for webhook in webhooks {
         router.post(webhook.to_string().as_bytes())?;

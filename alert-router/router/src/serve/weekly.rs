@@ -30,7 +30,7 @@ const HOUR: i64 = 9;
 /// How often to look whether one is due.
 const LOOK: Duration = Duration::from_secs(3);
 /// How long a report waits after a failure, or after a start for the Watchdog alert. Prometheus may
-/// be starting too.
+/// be starting too. The first report of a target always waits so long.
 const WAIT: Duration = Duration::from_secs(10 * 60);
 
 /// What the report is made of, and where it can go.
@@ -54,6 +54,11 @@ impl Reporter {
         loop {
             let (targets, mut pause) = (shared.weekly_report().clone(), LOOK);
             for target in targets {
+                // `setup` may still run its test alert, and Prometheus has no data yet.
+                let is_first = shared.engine().last_weekly_report(&target).is_none();
+                if is_first && started.elapsed() < WAIT {
+                    continue;
+                }
                 if let Err(error) = self.send_if_due(&target).await {
                     warn!(target_name = %target, reason = format!("{error:#}"), "weekly report not sent");
                     // Only a webhook is tried again without a notification.
