@@ -416,6 +416,26 @@ impl Engine {
             .collect()
     }
 
+    /// The fingerprints of the `listed` alerts that fire here, and are now about another disk or
+    /// node too. Alertmanager sends no webhook about that.
+    pub fn with_new_subjects(&self, sender: &str, listed: &[Alert]) -> Vec<String> {
+        let listed: BTreeMap<&str, &Alert> = listed
+            .iter()
+            .map(|alert| (alert.fingerprint.as_str(), alert))
+            .collect();
+        let has_grown = |known: &&TrackedAlert| {
+            let now = listed.get(known.key.fingerprint.as_str());
+            now.is_some_and(|now| known.lacks_subject_of(now))
+        };
+        let groups = self.state.groups.values();
+        groups
+            .filter(|group| group.open && group.sender == sender)
+            .flat_map(Group::firing)
+            .filter(has_grown)
+            .map(|known| known.key.fingerprint.clone())
+            .collect()
+    }
+
     /// The fingerprints under which alerts of Alertmanager's API are known here, by those that they
     /// have there. The two differ once the pod of the exporter has moved. Each alert comes with
     /// whether it is muted, so that no webhook tells of its move.
@@ -432,13 +452,13 @@ impl Engine {
             .is_some_and(|sender| sender.ended.is_over(alert))
     }
 
-    /// Whether an alert of a sender ended behind a silence. Alertmanager then sends no webhook
-    /// about its return, because it believes that the router still has it.
+    /// Whether an alert of a sender ended without a webhook, as behind a silence. Alertmanager then
+    /// sends none about its return, because it believes that the router still has it.
     pub fn ended_unsent(&self, sender: &str, alert: &Alert) -> bool {
         self.state
             .senders
             .get(sender)
-            .is_some_and(|sender| sender.ended.was_suppressed(&alert.fingerprint))
+            .is_some_and(|sender| sender.ended.is_unsent(&alert.fingerprint))
     }
 
     /// When the Watchdog alert of a sender last arrived.

@@ -75,6 +75,7 @@
 //! | annotation `over` | the first line when the alert is resolved: `{where}: {what is well again}`, to which ` after 15 min` is added |
 //! | annotation `evidence` | what Prometheus saw last; it decides whether an end is a recovery, and is never shown |
 //! | annotation `nodes` | the hosts whose maintenance holds the alert back, in place of its own |
+//! | annotation `subjects` | the disks or nodes that it is about, with spaces between them; a new one causes a message |
 //! | annotation `numbers` | the thresholds of its rule as `name=value`, for the line in its graph |
 //! | annotations `action`, `description`, `runbook_url`, `dashboard_url` | the embed or mail; commands are in backticks |
 //!

@@ -1,12 +1,15 @@
 //! Reactions of people to messages: what the router should ask its target, and what is kept of the
 //! answers.
 
+mod stored;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::names::{GroupId, TargetName};
+use crate::state::subject::Subject;
 use crate::time::Timestamp;
 use crate::webhook::Labels;
 
@@ -114,28 +117,20 @@ pub enum ReactionChange {
 
 /// What a 🔕 covers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "stored::Mute", into = "stored::Mute")]
 pub(crate) struct Mute {
     pub(crate) until: Timestamp,
-    /// By the hash of the fingerprint. A worse alert, or one about another subject, has another.
+    /// By the hash of the fingerprint. A worse alert has another.
     pub(crate) alerts: BTreeMap<u64, MutedAlert>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MutedAlert {
-    pub(crate) stage: Stage,
+    pub(crate) subject: Subject,
+    /// Its message said "again". Otherwise the mute ends with the alert.
+    pub(crate) covers_returns: bool,
     /// `None` while it fires.
     pub(crate) ended_at: Option<Timestamp>,
-}
-
-/// How often a muted alert has come back.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Stage {
-    /// Never.
-    First,
-    /// It is critical, and back for the first time. This firing rings and reminds.
-    Back,
-    /// It keeps returning.
-    Returning,
 }
 
 /// A message whose reactions are read. Two routers tell each other of these.

@@ -1,9 +1,10 @@
-//! Host names, digits, durations and wildcards, as all crates read and write them. No input or
-//! output, and no dependencies.
+//! Host names, digits, durations, wildcards and words, as all crates read and write them. No input
+//! or output, and no dependencies.
 
 pub mod duration;
 pub mod host;
 pub mod wildcard;
+pub mod words;
 
 /// Whether a text is one or more ASCII digits. `str::parse` would also accept a sign.
 #[must_use]

@@ -212,26 +212,16 @@ fn an_alert_that_the_primary_has_only_acknowledged_follows_the_report_of_its_dea
 fn a_message_that_the_pair_holds_back_is_not_late() -> Result<()> {
     let phone = Peer::start(Limits::documented())?;
     let routers = pair([phone.url(), phone.url()])?;
-    // This alert waits five minutes while both routers answer.
-    let mut refuted = alert("pi-1");
-    refuted
-        .labels
-        .insert("alertname".to_owned(), "RouterDown".to_owned());
-    for router in &routers {
-        post(&[router], &refuted)?;
-        let waits = || {
-            router.page().ok().filter(|page| {
-                page.value("gjallarhorn_router_queue_depth", &["phone"]) == Some(1.0)
-            })
-        };
-        until("the alert to wait", DEFAULT_TIMEOUT, waits).with_context(|| router.log())?;
-        assert_eq!(
-            router
-                .page()?
-                .need("gjallarhorn_router_oldest_undelivered_seconds", &["phone"])?,
-            0.0
-        );
-    }
+    let standby = &routers[1];
+    // The standby leaves it to the primary at first.
+    post(&[standby], &alert("pi-1"))?;
+    let waits = || {
+        let page = standby.page().ok();
+        page.filter(|page| page.value("gjallarhorn_router_queue_depth", &["phone"]) == Some(1.0))
+    };
+    let page = until("the alert to wait", DEFAULT_TIMEOUT, waits).with_context(|| standby.log())?;
+    let late = page.need("gjallarhorn_router_oldest_undelivered_seconds", &["phone"])?;
+    assert_eq!(late, 0.0);
     Ok(())
 }
 

@@ -83,8 +83,13 @@ impl GroupUpdate<'_, '_> {
             return QuietReturns::default();
         }
         let lookup = Lookup::new(group);
-        let mut beginning = alerts.to_vec();
-        beginning.retain(|alert| self.effect(group, &lookup, alert).begins());
+        let mut beginning = Vec::new();
+        for alert in alerts {
+            let effect = self.effect(group, &lookup, alert);
+            if effect.begins() {
+                beginning.push((*alert, effect));
+            }
+        }
         QuietReturns::find(self.context, group, &lookup.history, &beginning)
     }
 
@@ -114,7 +119,7 @@ impl GroupUpdate<'_, '_> {
         let history = &lookup.history;
         let is_held = |alert: &&&Alert| {
             history
-                .held_until(&alert_key(alert), group.closed_at, self.context.at)
+                .held_until(alert, group.closed_at, self.context.at)
                 .is_some()
         };
         let all_quiet = !group.stale && new.iter().all(|alert| quiet.contains(alert));
@@ -161,7 +166,7 @@ impl GroupUpdate<'_, '_> {
         let mut merge = Merge::new(group, self.context.at);
         for alert in alerts {
             let effect = self.effect(group, &merge.lookup, alert);
-            let fired_before = merge.lookup.history.repeats(&alert.fingerprint).count > 0;
+            let fired_before = effect.begins() && merge.lookup.history.knows(alert);
             let key = match effect {
                 // The sender may have changed the start of the alert.
                 Effect::End(index) => group.alerts[index].key.clone(),
@@ -175,8 +180,9 @@ impl GroupUpdate<'_, '_> {
                     continue;
                 }
                 Effect::New if alert.status == Status::Firing && !fired_before => Change::Fired,
+                Effect::NewSubject(_) if !fired_before => Change::Fired,
                 Effect::New if alert.status == Status::Firing => Change::Refired,
-                Effect::Refire(_) | Effect::Supersede(_) => Change::Refired,
+                Effect::Refire(_) | Effect::NewSubject(_) | Effect::Supersede(_) => Change::Refired,
                 Effect::End(_) if self.received.is_inferred => Change::Gone,
                 Effect::New | Effect::End(_) | Effect::EndUnseen(_) => Change::Resolved,
                 Effect::Outdated => Change::Outdated,

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::Context;
+use super::waits::Waits;
 use crate::decision::DecisionKind;
 use crate::describe;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, Inhibition, Inhibitions, State, TrackedAlert, nodes};
+use crate::state::{Group, Inhibition, Inhibitions, MAX_TRIED, State, TrackedAlert, nodes};
 use crate::time::Timestamp;
 
 /// How long an alert that others can inhibit waits for them, because Alertmanager sends each group
@@ -26,11 +27,6 @@ const CLUSTER_END_WAIT: Duration = Duration::from_secs(10 * 60);
 /// An alert that no webhook has mentioned for this long may have ended while it was silenced, which
 /// Alertmanager does not report. It repeats a firing alert every four hours.
 const MAX_WITHOUT_WEBHOOK: Duration = Duration::from_secs(5 * 3600);
-/// A critical alert that begins so much later than its cause is news: nobody reads the old message
-/// again.
-const LATER: Duration = Duration::from_secs(15 * 60);
-/// The most alerts that are tried as the one that inhibits another.
-const MAX_TRIED: usize = 16;
 
 /// By which alert others of one group are inhibited.
 type Sources = BTreeMap<AlertKey, Verdict>;
@@ -126,6 +122,7 @@ impl State {
         let Some(group) = self.groups.get(id) else {
             return;
         };
+        let mut removed = BTreeSet::new();
         for ended in self.inhibitions.ended(id, group) {
             changed_lists.extend(
                 self.inhibitions
@@ -134,13 +131,21 @@ impl State {
                     .cloned(),
             );
             affected.extend(self.inhibitions.remove(&ended));
+            removed.insert(ended.key);
         }
         affected.extend(self.inhibitions.update_absent(id, group));
         affected.extend(self.inhibitions.update_doubts(id, group));
         affected.extend(self.inhibitions.inhibited(id).cloned());
+        // Some new alerts wait, also if no rule concerns them.
+        let waits = self.waits(policy, group);
+        for alert in group.firing() {
+            if alert.fired_revision > revision && waits.until(alert) > Some(alert.changed_at) {
+                affected.insert(alert.reference(id));
+            }
+        }
         for began in self
             .inhibitions
-            .add(id, group, &policy.inhibit_rules, revision)
+            .add(id, group, &policy.inhibit_rules, revision, &removed)
         {
             affected.extend(self.inhibitions.free_targets(&began).cloned());
             // An alert that fires already may explain the new one.
@@ -196,8 +201,11 @@ impl State {
                 .filter_map(|verdict| verdict.source.as_ref()),
         );
         for (id, sources) in sources {
+            let Some(waits) = self.groups.get(&id).map(|group| self.waits(policy, group)) else {
+                continue;
+            };
             self.update_group(policy, &id, |group| {
-                group.set_inhibited(context, &id, &sources, &texts)
+                group.set_inhibited(context, &id, &sources, &texts, waits)
             });
         }
         for id in changed_lists {
@@ -232,7 +240,12 @@ impl State {
                 .get(&alert.group)
                 .map(|group| &group.delivery_states)
         };
-        let wanted = targets(alert)?;
+        let group = self.groups.get(&alert.group)?;
+        // Nothing explains the silence of the sender that watches the hosts.
+        if group.is_own() {
+            self.last_watchdog_of_silent_cluster(context.policy, group)?;
+        }
+        let wanted = &group.delivery_states;
         let is_sent_to_all = |source: &&AlertRef| {
             source.group == alert.group
                 || targets(source)
@@ -248,10 +261,14 @@ impl State {
             self.inhibitions.is_critical(alert) && held_until(source) > held_until(alert)
         };
         let would_hide = |source: &AlertRef| {
-            let is_muted = |group: &Group| group.is_quiet(at) || group.suppression.is_some();
-            let is_later = alert.key.starts_at.since(source.key.starts_at) > LATER;
-            self.inhibitions.is_critical_and_new_to(alert, source)
-                && (is_later || self.groups.get(&source.group).is_some_and(is_muted))
+            let is_muted = || {
+                // If the cause is inhibited too, the message of its own cause lists both.
+                let ids = self.inhibitions.listed_in(source).into_iter();
+                ids.chain([&source.group])
+                    .filter_map(|id| self.groups.get(id))
+                    .any(|group| group.is_quiet(at) || group.suppression.is_some())
+            };
+            self.inhibitions.is_news_beside(alert, source, is_muted)
         };
         self.inhibitions
             .sources(alert)
@@ -312,6 +329,7 @@ impl Group {
         id: &GroupId,
         sources: &Sources,
         texts: &BTreeMap<AlertRef, String>,
+        waits: Waits,
     ) {
         let at = context.at;
         let sent_to_all = self.revision_sent_to_all();
@@ -321,7 +339,7 @@ impl Group {
             let Some(verdict) = sources.get(&alert.key) else {
                 continue;
             };
-            if alert.set_inhibited(verdict, at, sent_to_all, next_revision) {
+            if alert.set_inhibited(verdict, waits, at, sent_to_all, next_revision) {
                 decisions
                     .entry(verdict.source.as_ref())
                     .or_default()
@@ -357,6 +375,7 @@ impl TrackedAlert {
     fn set_inhibited(
         &mut self,
         verdict: &Verdict,
+        waits: Waits,
         at: Timestamp,
         sent_to_all: u64,
         next_revision: u64,
@@ -366,6 +385,7 @@ impl TrackedAlert {
             Inhibition::By { announced, .. } => Some(announced),
             _ => None,
         };
+        let earliest = waits.until(self).unwrap_or_default();
         self.inhibition = match (source, announced) {
             (Some(source), _) => {
                 let announced = announced.unwrap_or(self.fired_revision <= sent_to_all);
@@ -375,14 +395,16 @@ impl TrackedAlert {
                 }
             }
             (None, Some(_)) if verdict.followed_cluster => {
-                Inhibition::Over(at.after(CLUSTER_END_WAIT))
+                Inhibition::Over(at.after(CLUSTER_END_WAIT).max(earliest))
             }
-            (None, Some(_)) => Inhibition::Over(at.after(END_WAIT)),
-            (None, None) if self.changed_at == at => match self.waits_until(verdict, at) {
-                // If it ends during a wait of minutes, as after a reboot, it needs no message.
-                until if until > at.after(WAIT) => Inhibition::Over(until),
-                until => Inhibition::Possible(until),
-            },
+            (None, Some(_)) => Inhibition::Over(at.after(END_WAIT).max(earliest)),
+            (None, None) if self.changed_at == at => {
+                match self.waits_until(verdict, at).max(earliest) {
+                    // If it ends during a wait of minutes, as after a reboot, it needs no message.
+                    until if until > at.after(WAIT) => Inhibition::Over(until),
+                    until => Inhibition::Possible(until),
+                }
+            }
             (None, None) => return false,
         };
         if source.is_none() && announced == Some(false) {

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::names::AlertKey;
 use crate::state::certainty::Ending;
 use crate::state::history::HistoryByAlert;
+use crate::state::subject::Subject;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
@@ -26,6 +27,8 @@ pub(super) struct Merge {
     replaced: BTreeSet<usize>,
     /// The firings that were added.
     new: BTreeSet<AlertKey>,
+    /// The firings that the history lacks.
+    unrecorded: BTreeMap<AlertKey, Subject>,
 }
 
 impl Merge {
@@ -37,6 +40,7 @@ impl Merge {
             sent_to_all,
             replaced: BTreeSet::new(),
             new: BTreeSet::new(),
+            unrecorded: BTreeMap::new(),
         }
     }
 
@@ -47,13 +51,20 @@ impl Merge {
             Effect::Refire(index) => {
                 let revision = group.revision + 1;
                 let known = &mut group.alerts[index];
-                let held_until = self.lookup.history.held_until(
-                    &alert_key(alert),
-                    Some(known.changed_at),
-                    self.at,
-                );
+                let history = &self.lookup.history;
+                let held_until = history.held_until(alert, Some(known.changed_at), self.at);
                 known.fire_again(self.at, revision, held_until, self.sent_to_all);
                 known.update(alert);
+                self.record_if_unknown(alert);
+            }
+            Effect::NewSubject(index) => {
+                let revision = group.revision + 1;
+                let known = &mut group.alerts[index];
+                let held_until = self.lookup.history.held_until(alert, None, self.at);
+                known.fire_again(self.at, revision, held_until, self.sent_to_all);
+                known.has_new_subject = true;
+                known.update(alert);
+                self.unrecorded.insert(alert_key(alert), Subject::of(alert));
             }
             Effect::End(index) => {
                 let known = &mut group.alerts[index];
@@ -98,14 +109,24 @@ impl Merge {
         new.held_until = self
             .lookup
             .history
-            .held_until(&key, group.closed_at, self.at);
+            .held_until(alert, group.closed_at, self.at);
         group.alerts.push(new);
         self.new.insert(key);
+        self.record_if_unknown(alert);
+    }
+
+    /// A late copy of a firing is no return.
+    fn record_if_unknown(&mut self, alert: &Alert) {
+        let key = alert_key(alert);
+        let subject = Subject::of(alert);
+        if !self.lookup.history.has_fired_about(&key, subject) {
+            self.unrecorded.insert(key, subject);
+        }
     }
 
     /// Removes replaced firings, limits the group to `max_alerts`, and updates the history. Returns
     /// the alerts for which there was no room, without those that ended long ago.
-    pub(super) fn finish(self, group: &mut Group, max_alerts: usize) -> Vec<TrackedAlert> {
+    pub(super) fn finish(mut self, group: &mut Group, max_alerts: usize) -> Vec<TrackedAlert> {
         let mut index = 0;
         group.alerts.retain(|_| {
             index += 1;
@@ -120,12 +141,9 @@ impl Merge {
             .filter(|alert| alert.fired_revision > self.sent_to_all && !is_new(alert));
         let never_sent: Vec<AlertKey> = known.map(|alert| alert.key.clone()).collect();
         group.remove_firings(&never_sent);
-        let unrecorded = group
-            .alerts
-            .iter()
-            .filter(is_new)
-            .filter(|alert| !alert.announced_before);
-        let unrecorded: Vec<AlertKey> = unrecorded.map(|alert| alert.key.clone()).collect();
+        let kept = group.alerts.iter();
+        let unrecorded = kept.filter_map(|alert| self.unrecorded.remove_entry(&alert.key));
+        let unrecorded: Vec<(AlertKey, Subject)> = unrecorded.collect();
         group.record_firings(&unrecorded, self.at, max_alerts);
         dropped
     }
@@ -155,6 +173,8 @@ pub(super) enum Effect {
     New,
     /// It fires again with the same start as before.
     Refire(usize),
+    /// It still fires, and is about another disk or node too.
+    NewSubject(usize),
     /// It fires with a later start; the end of the earlier firing was never received.
     Supersede(usize),
     /// It has ended.
@@ -172,7 +192,11 @@ impl Effect {
     pub(super) const fn begins(self) -> bool {
         matches!(
             self,
-            Self::New | Self::Refire(_) | Self::Supersede(_) | Self::EndUnseen(_)
+            Self::New
+                | Self::Refire(_)
+                | Self::NewSubject(_)
+                | Self::Supersede(_)
+                | Self::EndUnseen(_)
         )
     }
 }
@@ -223,7 +247,13 @@ pub(super) fn effect(
     let same_start = known().find(|(_, known)| known.key.starts_at == alert.starts_at);
     let firing = known().find(|(_, known)| known.firing);
     match (alert.status, same_start, firing) {
-        (Status::Firing, Some((index, known)), _) if known.firing => Effect::Known(index),
+        (Status::Firing, Some((index, known)), _) if known.firing => {
+            if known.lacks_subject_of(alert) {
+                Effect::NewSubject(index)
+            } else {
+                Effect::Known(index)
+            }
+        }
         (Status::Firing, Some((_, known)), _) if known.superseded => Effect::Outdated,
         (Status::Firing, Some((index, _)), None) => Effect::Refire(index),
         (Status::Firing, Some(_), Some(_)) => Effect::Outdated,

@@ -6,8 +6,9 @@
 //! that a new one replaces, `changes` collects what a webhook changed, `inhibit` decides which
 //! alerts another one explains, `own_alerts` makes the router's own alerts, `reminder` decides
 //! about reminders, `returns` about alerts that are back without a message, and `table` keeps the
-//! index of the groups. `moved` follows an alert whose exporter has a new pod. `resolution` decides
-//! whether an alert has ended, and how that is known.
+//! index of the groups. `moved` follows an alert whose exporter has a new pod. `waits` delays the
+//! alerts about the router's own absence. `resolution` decides whether an alert has ended, and how
+//! that is known.
 
 mod acknowledge;
 mod changes;
@@ -26,6 +27,7 @@ mod resolution;
 mod returns;
 mod successor;
 mod table;
+mod waits;
 mod webhook;
 
 use crate::commands::Commands;

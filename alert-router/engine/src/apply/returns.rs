@@ -1,16 +1,19 @@
 //! Alerts that return without a new message: a 🔕 covers them, or they are warnings that keep
-//! returning. Their episode goes on, so that its message is edited.
+//! returning. Their episode goes on, so that its message is edited. An alert with another subject
+//! is no return.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 use std::time::Duration;
 
 use super::Context;
+use super::merge::Effect;
 use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
 use crate::state::Group;
 use crate::state::history::{DAY, HistoryByAlert};
+use crate::state::subject::Subject;
 use crate::state::tracked_alert::alert_key;
 use crate::time::Timestamp;
 use crate::webhook::Alert;
@@ -38,7 +41,7 @@ impl QuietReturns {
         context: &Context<'_>,
         group: &mut Group,
         history: &HistoryByAlert,
-        beginning: &[&Alert],
+        beginning: &[(&Alert, Effect)],
     ) -> Self {
         let at = context.at;
         let interval = group
@@ -47,17 +50,20 @@ impl QuietReturns {
         // It rings as often as a warning that lasts.
         let next_ring = group.last_message_at().map(|last| last.after(interval));
         let mut found = BTreeMap::new();
-        for alert in beginning {
-            let severity = Severity::of(&alert.labels);
-            if group.return_under_mute(&alert.fingerprint, severity) {
-                found.insert(alert_key(alert), Reason::Muted);
-            } else if severity == Severity::Warning
-                && history.within(DAY, &alert.fingerprint, at) >= DAILY_RINGS
+        for (alert, effect) in beginning {
+            let key = alert_key(alert);
+            let subject = Subject::of(alert);
+            // The sender has only given the same fault another start.
+            let goes_on = matches!(effect, Effect::Supersede(_));
+            if group.return_under_mute(&alert.fingerprint, subject, goes_on) {
+                found.insert(key, Reason::Muted);
+            } else if Severity::of(&alert.labels) == Severity::Warning
+                && history.within(DAY, &key, subject, at) >= DAILY_RINGS
                 && let Some(next_ring) = next_ring
                 && next_ring > at
             {
                 let until = next_ring.min(at.after(STAYS));
-                found.insert(alert_key(alert), Reason::HeldUntil(until));
+                found.insert(key, Reason::HeldUntil(until));
             }
         }
         Self(found)

@@ -48,7 +48,7 @@ impl State {
             group
                 .delivery_states
                 .retain(|_, delivery| delivery.episode == episode && delivery.sent_revision > 0);
-            group.history.shrink_to_fit();
+            group.history.0.shrink_to_fit();
         }
         self.groups.insert(id, group);
         if finished && self.index.finished.len() > MAX_FINISHED {

@@ -208,11 +208,14 @@ impl State {
             readings,
         }
         .run(&mut group, alerts, is_finished);
-        let ended = readings
+        let ended = alerts
             .iter()
-            .filter(|reading| reading.merged.status == Status::Resolved);
-        let ended: Vec<AlertKey> = ended.map(|reading| alert_key(&reading.merged)).collect();
-        self.record_ends(&group, &ended.iter().collect());
+            .filter(|alert| alert.status == Status::Resolved);
+        let ended: Vec<AlertKey> = ended.map(|alert| alert_key(alert)).collect();
+        // The events of a release that believed every end are replayed.
+        if self.knows_unknown {
+            self.record_ends(&group, &ended.iter().collect(), received.is_inferred);
+        }
         if group.open {
             group.maintenance_until = self.maintenance_until(&group, context.policy, at);
         }

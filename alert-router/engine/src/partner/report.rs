@@ -13,6 +13,7 @@ use crate::plan;
 use crate::policy::{PartnerRole, Policy, Severity};
 use crate::reaction::{Firings, WatchedMessage};
 use crate::state::history::alert_hash;
+use crate::state::subject::Subject;
 use crate::state::{Group, State, TargetState, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -63,6 +64,9 @@ pub(super) struct KnownGroup {
     /// The last firing of each alert: the hash of its fingerprint, its start by the sender's clock,
     /// and whether it lasts. Sorted.
     pub(super) alerts: Vec<(u64, Timestamp, bool)>,
+    /// Of the alerts that have got another subject while they fire, by the same hash.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) new_subjects: BTreeMap<u64, Subject>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) closed_at: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -173,6 +177,11 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
             .or_default()
             .push(KnownGroup {
                 alerts: firings(group),
+                new_subjects: group
+                    .firing()
+                    .filter(|alert| alert.has_new_subject)
+                    .map(|alert| (alert.firing_id().0, alert.subject()))
+                    .collect(),
                 // A group that is open again may still have the end of its last episode.
                 closed_at: if group.open { None } else { group.closed_at },
                 end: if group.open || group.stale {

@@ -217,6 +217,10 @@ impl Both<'_> {
         let is_same_firing = match self.known.closed_at {
             Some(_) => has_ended(self.known, self.group, alert),
             None if alert.firing && !lasts => false,
+            // Each router learns of another disk by itself, up to a minute apart.
+            None if alert.has_new_subject => {
+                self.known.new_subjects.get(&alert.firing_id().0) == Some(&alert.subject())
+            }
             // The partner may have missed the end before it.
             None if alert.announced_before => is_sent_since(alert.changed_at),
             // Two Prometheus give the same firing different starts. A notice begins when its router

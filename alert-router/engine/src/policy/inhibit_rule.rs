@@ -14,7 +14,7 @@ const START: &str = "__start__";
 /// are not announced by themselves. Its message lists them.
 ///
 /// As in Alertmanager, an alert that both sides match is not inhibited by another such alert, and
-/// so not by itself.
+/// so not by itself. With `__node__` in `equal` it is, if the other one names several nodes.
 ///
 /// Two names are no labels of the alerts. `__node__` is the node that an alert is about, and
 /// `__start__` in `equal` asks that both began at about the same time.
@@ -50,12 +50,12 @@ impl InhibitRule {
 
     /// Whether its source is an alert of this name, and not just any.
     pub(crate) fn names_source(&self, alertname: &str) -> bool {
-        let mut on_name = self
-            .source_matchers
-            .iter()
-            .filter(|matcher| matcher.name() == "alertname");
-        on_name
-            .any(|matcher| matcher.matches_value(alertname) && !matcher.matches_value("AnyOther"))
+        names(&self.source_matchers, alertname)
+    }
+
+    /// The same for its target.
+    pub(crate) fn names_target(&self, alertname: &str) -> bool {
+        names(&self.target_matchers, alertname)
     }
 
     /// Whether its source is a node that is down, or not ready.
@@ -95,4 +95,11 @@ impl InhibitRule {
                 .map(|name| labels.get(name).map_or("", String::as_str)),
         )
     }
+}
+
+fn names(matchers: &[Matcher], alertname: &str) -> bool {
+    let mut on_name = matchers
+        .iter()
+        .filter(|matcher| matcher.name() == "alertname");
+    on_name.any(|matcher| matcher.matches_value(alertname) && !matcher.matches_value("AnyOther"))
 }

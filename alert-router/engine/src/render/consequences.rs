@@ -10,7 +10,7 @@ use crate::describe::causes::{Causes, may_be_cause};
 use crate::names::{AlertKey, GroupId};
 use crate::notification::Notification;
 use crate::policy::Severity;
-use crate::state::{State, TrackedAlert};
+use crate::state::{State, TrackedAlert, nodes};
 use crate::text::cut;
 
 /// How many of them are named. If there are more, the attached file contains all.
@@ -19,6 +19,15 @@ const MAX_NAMED: usize = 5;
 /// Adds them as a sentence: `Also: pool tank lost a disk, swap is on`.
 pub(super) fn add(content: &mut Content, state: &State, notification: &Notification) {
     let mut alerts = find(state, notification);
+    // The alerts about hosts that went away together all have the text of this message.
+    if let [notified] = notification.groups.as_slice()
+        && let Some(group) = state.groups.get(&notified.group)
+        && let Some(own) = group.firing().next()
+        && let Some(summary) = own.annotations.get("summary")
+        && nodes::of(own).len() > 1
+    {
+        alerts.retain(|alert| alert.annotations.get("summary") != Some(summary));
+    }
     if alerts.is_empty() {
         return;
     }

@@ -254,9 +254,7 @@ fn before(delay: String, group: &Group, alerts: &[&TrackedAlert], now: Timestamp
 /// alerts have fired before.
 fn repeats(group: &Group, alerts: &[&TrackedAlert], now: Timestamp) -> String {
     let history = group.history_by_alert();
-    let repeats = alerts
-        .iter()
-        .map(|alert| history.repeats(&alert.key.fingerprint));
+    let repeats = alerts.iter().map(|alert| history.repeats(&alert.key));
     match repeats.min_by_key(|repeats| repeats.count) {
         None | Some(Repeats { count: 0 | 1, .. }) => String::new(),
         Some(repeats) if group.flapping => format!("{}: ", flapping(repeats, now)),
@@ -306,10 +304,7 @@ fn stale(group: &Group, now: Timestamp) -> String {
 fn resolved(group: &Group, now: Timestamp) -> String {
     let lasted = group.duration(now);
     let history = group.history_by_alert();
-    let repeats = group
-        .alerts
-        .iter()
-        .map(|alert| history.repeats(&alert.key.fingerprint));
+    let repeats = group.alerts.iter().map(|alert| history.repeats(&alert.key));
     let after = match repeats.max_by_key(|repeats| repeats.count) {
         Some(repeats) if group.flapping => format!(
             " after {}",

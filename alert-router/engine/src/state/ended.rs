@@ -31,9 +31,13 @@ struct Ended {
     evaluated: Timestamp,
     /// A person has closed it.
     by_person: bool,
-    /// It ended behind a silence, so Alertmanager has not sent its end.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    was_suppressed: bool,
+    /// Alertmanager may not have sent its end: it was silenced, or the router inferred the end.
+    #[serde(
+        rename = "was_suppressed",
+        default,
+        skip_serializing_if = "std::ops::Not::not"
+    )]
+    is_unsent: bool,
     /// When health or the removal of its thing was seen, by the sender's clock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     proven_at: Option<Timestamp>,
@@ -45,7 +49,7 @@ impl EndedAlerts {
     }
 
     /// Remembers an end.
-    pub(crate) fn record(&mut self, alert: &TrackedAlert, was_suppressed: bool) {
+    pub(crate) fn record(&mut self, alert: &TrackedAlert, is_unsent: bool) {
         let by_person = alert.certainty().by_person;
         // Neither a person nor missing reports show what the data says.
         let proven_at = if by_person || alert.ending() == Ending::NoLongerReported {
@@ -57,7 +61,7 @@ impl EndedAlerts {
             starts_at: alert.senders_start(),
             evaluated: alert.newest_evidence(),
             by_person,
-            was_suppressed,
+            is_unsent,
             proven_at,
         };
         self.insert(&alert.key.fingerprint, ended);
@@ -87,11 +91,9 @@ impl EndedAlerts {
         self.0.insert(fingerprint.to_owned(), ended);
     }
 
-    /// Whether the last end of an alert was behind a silence.
-    pub(crate) fn was_suppressed(&self, fingerprint: &str) -> bool {
-        self.0
-            .get(fingerprint)
-            .is_some_and(|ended| ended.was_suppressed)
+    /// Whether Alertmanager may not have sent the last end of an alert.
+    pub(crate) fn is_unsent(&self, fingerprint: &str) -> bool {
+        self.0.get(fingerprint).is_some_and(|ended| ended.is_unsent)
     }
 
     /// The alert fires again.

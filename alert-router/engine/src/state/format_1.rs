@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::{Error, Value, from_value, json};
 
+use super::subject::Subject;
 use super::{Group, OWN_SENDER, SenderState, State, TargetState};
 use crate::names::{GroupId, TargetName, hash};
 use crate::notification::Notification;
@@ -231,7 +232,8 @@ impl TryFrom<Value> for OldGroup {
             group.stale = true;
         }
         let keys: Vec<_> = group.alerts.iter().map(|alert| alert.key.clone()).collect();
-        group.record_firings(&keys, group.opened_at, keys.len());
+        let firings = Vec::from_iter(keys.into_iter().map(|key| (key, Subject::default())));
+        group.record_firings(&firings, group.opened_at, firings.len());
         group.flapping = false;
         Ok(OldGroup(group))
     }

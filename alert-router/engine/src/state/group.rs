@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::firing::Firing;
+use super::firing::History;
 use super::{DeliveryState, OWN_SENDER, TrackedAlert};
 use crate::ending::Ending;
 use crate::event::Suppression;
@@ -109,8 +109,9 @@ pub(crate) struct Group {
     /// Boxed, because a node of the map has room for eleven values, and most groups have one or two
     /// targets.
     pub(crate) delivery_states: BTreeMap<TargetName, Box<DeliveryState>>,
-    /// Firings of the last day, in the order in which they were received.
-    pub(crate) history: Vec<Firing>,
+    /// Firings of the last day.
+    #[serde(flatten)]
+    pub(crate) history: History,
 }
 
 fn is_zero(number: &i64) -> bool {

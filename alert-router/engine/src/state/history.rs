@@ -1,13 +1,17 @@
 //! Earlier firings of a group's alerts. They are needed to recognise late copies, repeated firings
-//! and flapping.
+//! and flapping. Only firings with the same subject count as repeats of one another.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::Group;
 use super::firing::Firing;
+use super::subject::Subject;
+use super::tracked_alert::alert_key;
 use crate::names::{AlertKey, hash_number};
+use crate::reaction::FiringId;
 use crate::time::Timestamp;
+use crate::webhook::Alert;
 
 /// How long firings are kept.
 pub(crate) const DAY: Duration = Duration::from_secs(24 * 3600);
@@ -38,62 +42,87 @@ pub(crate) struct Repeats {
 pub(crate) struct HistoryByAlert(BTreeMap<u64, Vec<Firing>>);
 
 impl HistoryByAlert {
-    fn firings(&self, fingerprint: &str) -> &[Firing] {
-        self.0
-            .get(&alert_hash(fingerprint))
-            .map_or(&[], Vec::as_slice)
+    /// The firings of the alert with this [`alert_hash`] that were about a subject.
+    fn about(&self, alert: u64, subject: Subject) -> impl Iterator<Item = &Firing> {
+        let firings = self.0.get(&alert).into_iter().flatten();
+        firings.filter(move |firing| firing.subject.is_same(subject))
     }
 
     /// Whether this firing was received before.
     pub(crate) fn has_fired(&self, key: &AlertKey) -> bool {
-        self.firings(&key.fingerprint)
-            .iter()
+        self.subject_of(firing_id(key)).is_some()
+    }
+
+    /// Whether it was received before with this subject.
+    pub(crate) fn has_fired_about(&self, key: &AlertKey, subject: Subject) -> bool {
+        self.about(alert_hash(&key.fingerprint), subject)
             .any(|firing| firing.starts_at == key.starts_at)
     }
 
-    /// How often an alert has fired.
-    pub(crate) fn repeats(&self, fingerprint: &str) -> Repeats {
-        let firings = self.firings(fingerprint);
-        let first_received_at = firings
-            .first()
-            .map(|firing| firing.received_at)
-            .unwrap_or_default();
+    /// Whether an alert has fired with the subject that it has now.
+    pub(crate) fn knows(&self, alert: &Alert) -> bool {
+        self.about(alert_hash(&alert.fingerprint), Subject::of(alert))
+            .next()
+            .is_some()
+    }
+
+    /// The subject with which a firing was last announced.
+    pub(crate) fn subject_of(&self, (alert, starts_at): FiringId) -> Option<Subject> {
+        let mut firings = self.0.get(&alert)?.iter();
+        let last = firings.rfind(|firing| firing.starts_at == starts_at)?;
+        Some(last.subject)
+    }
+
+    /// How often an alert has fired with the subject of this firing.
+    pub(crate) fn repeats(&self, key: &AlertKey) -> Repeats {
+        let subject = self.subject_of(firing_id(key));
+        subject.map_or_else(Repeats::default, |subject| {
+            self.repeats_about(alert_hash(&key.fingerprint), subject)
+        })
+    }
+
+    /// How often the alert with this [`alert_hash`] has fired with a subject.
+    pub(crate) fn repeats_about(&self, alert: u64, subject: Subject) -> Repeats {
+        let first = self.about(alert, subject).next();
         Repeats {
-            count: firings.len(),
-            first_received_at,
+            count: self.about(alert, subject).count(),
+            first_received_at: first.map(|firing| firing.received_at).unwrap_or_default(),
         }
     }
 
-    /// How often the alert with this [`alert_hash`] has fired.
-    pub(crate) fn count(&self, alert: u64) -> usize {
-        self.0.get(&alert).map_or(0, Vec::len)
-    }
-
-    /// How often an alert has fired within `span` before `at`.
-    pub(crate) fn within(&self, span: Duration, fingerprint: &str, at: Timestamp) -> usize {
-        let firings = self.firings(fingerprint).iter();
-        firings
+    /// How often an alert has fired with a subject within `span` before `at`.
+    pub(crate) fn within(
+        &self,
+        span: Duration,
+        key: &AlertKey,
+        subject: Subject,
+        at: Timestamp,
+    ) -> usize {
+        self.about(alert_hash(&key.fingerprint), subject)
             .filter(|firing| at.since(firing.received_at) < span)
             .count()
     }
 
     /// Whether an alert has fired so often within the last hour that it is flapping.
-    fn is_flapping(&self, fingerprint: &str, at: Timestamp) -> bool {
-        self.within(HOUR, fingerprint, at) >= FLAPPING
+    fn is_flapping(&self, key: &AlertKey, subject: Subject, at: Timestamp) -> bool {
+        self.within(HOUR, key, subject, at) >= FLAPPING
     }
 
     /// Until when a new message about a firing is held back: if it may be a late copy, or if the
     /// alert is flapping. `ended_at` is when the end of the alert was received.
     pub(crate) fn held_until(
         &self,
-        key: &AlertKey,
+        alert: &Alert,
         ended_at: Option<Timestamp>,
         at: Timestamp,
     ) -> Option<Timestamp> {
-        if ended_at.is_some_and(|ended_at| at.since(ended_at) < LATE_COPY) && self.has_fired(key) {
+        let key = alert_key(alert);
+        let subject = Subject::of(alert);
+        let has_just_ended = ended_at.is_some_and(|ended_at| at.since(ended_at) < LATE_COPY);
+        if has_just_ended && self.has_fired_about(&key, subject) {
             return Some(at.after(CORRECTION));
         }
-        if self.is_flapping(&key.fingerprint, at) {
+        if self.is_flapping(&key, subject, at) {
             return Some(at.after(STABLE_FOR));
         }
         None
@@ -104,45 +133,54 @@ impl Group {
     /// The history by alert.
     pub(crate) fn history_by_alert(&self) -> HistoryByAlert {
         let mut by_alert = HistoryByAlert::default();
-        for firing in &self.history {
+        for firing in &self.history.0 {
             by_alert.0.entry(firing.alert).or_default().push(*firing);
         }
         by_alert
     }
 
-    /// Whether an alert has fired more than once.
+    /// Whether an alert has fired more than once with one subject.
     pub(crate) fn has_returned(&self) -> bool {
-        let mut seen = BTreeSet::new();
-        self.history.iter().any(|firing| !seen.insert(firing.alert))
+        let history = self.history_by_alert();
+        let mut firings = self.history.0.iter();
+        firings.any(|firing| history.about(firing.alert, firing.subject).nth(1).is_some())
     }
 
     /// The [`alert_hash`] and the start of each firing in the history, the oldest first.
     pub(crate) fn firings(&self) -> impl Iterator<Item = (u64, Timestamp)> {
         self.history
+            .0
             .iter()
             .map(|firing| (firing.alert, firing.starts_at))
     }
 
     /// Adds firings to the history. At most `max_firings` are kept, the newest ones.
-    pub(crate) fn record_firings(&mut self, keys: &[AlertKey], at: Timestamp, max_firings: usize) {
-        if keys.is_empty() {
+    pub(crate) fn record_firings(
+        &mut self,
+        firings: &[(AlertKey, Subject)],
+        at: Timestamp,
+        max_firings: usize,
+    ) {
+        if firings.is_empty() {
             return;
         }
-        let new = |key: &AlertKey| Firing {
+        let new = |(key, subject): &(AlertKey, Subject)| Firing {
             alert: alert_hash(&key.fingerprint),
+            subject: *subject,
             starts_at: key.starts_at,
             received_at: at,
         };
-        self.history.extend(keys.iter().map(new));
+        self.history.0.extend(firings.iter().map(new));
         let expired = self
             .history
+            .0
             .partition_point(|firing| at.since(firing.received_at) >= DAY);
-        let excess = self.history.len().saturating_sub(max_firings.max(1));
-        self.history.drain(..expired.max(excess));
+        let excess = self.history.0.len().saturating_sub(max_firings.max(1));
+        self.history.0.drain(..expired.max(excess));
         let history = self.history_by_alert();
-        self.flapping |= keys
+        self.flapping |= firings
             .iter()
-            .any(|key| history.is_flapping(&key.fingerprint, at));
+            .any(|(key, subject)| history.is_flapping(key, *subject, at));
     }
 
     /// Removes firings that no target will be sent.
@@ -150,11 +188,9 @@ impl Group {
         if keys.is_empty() {
             return;
         }
-        let removed: BTreeSet<_> = keys
-            .iter()
-            .map(|key| (alert_hash(&key.fingerprint), key.starts_at))
-            .collect();
+        let removed: BTreeSet<_> = keys.iter().map(firing_id).collect();
         self.history
+            .0
             .retain(|firing| !removed.contains(&(firing.alert, firing.starts_at)));
     }
 
@@ -172,6 +208,7 @@ impl Group {
     pub(crate) fn earliest_start_in_history(&self) -> Option<Timestamp> {
         let episode = self
             .history
+            .0
             .iter()
             .filter(|firing| firing.received_at >= self.opened_at);
         episode
@@ -182,7 +219,7 @@ impl Group {
 
     /// Moves the times by the router's clock, which was changed by `by_ms` milliseconds.
     pub(crate) fn shift_history(&mut self, by_ms: i64) {
-        for firing in &mut self.history {
+        for firing in &mut self.history.0 {
             firing.received_at = firing.received_at.shifted(by_ms);
         }
     }
@@ -191,4 +228,8 @@ impl Group {
 /// What the history, and a partner, call an alert.
 pub(crate) fn alert_hash(fingerprint: &str) -> u64 {
     hash_number([fingerprint])
+}
+
+pub(crate) fn firing_id(key: &AlertKey) -> FiringId {
+    (alert_hash(&key.fingerprint), key.starts_at)
 }

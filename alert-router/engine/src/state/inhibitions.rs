@@ -4,6 +4,7 @@
 //! An alert is compared only with those that have the same values in the labels that a rule wants
 //! to be equal, so the cost does not depend on the number of all alerts.
 
+use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -20,6 +21,12 @@ use crate::webhook::Labels;
 /// after five minutes, and the rules about them wait for up to 25 more.
 const BEFORE_CAUSE: Duration = Duration::from_secs(10 * 60);
 const AFTER_CAUSE: Duration = Duration::from_secs(30 * 60);
+/// A critical alert that begins so much later than its cause is news: nobody reads the old message
+/// again.
+const CRITICAL_AFTER_CAUSE: Duration = Duration::from_secs(15 * 60);
+
+/// The most alerts that are tried as the one that inhibits another.
+pub(crate) const MAX_TRIED: usize = 16;
 
 /// The firing alerts that a rule concerns.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,8 +42,20 @@ pub(crate) struct Inhibitions {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Entry {
     severity: Severity,
+    /// When its fault began, or that of its newest subject.
+    began: Timestamp,
     /// Its start by the sender's clock, and then its wait for an alert about its node.
     due: Timestamp,
+    received_at: Timestamp,
+    /// The short names of its nodes, if there are several.
+    several_nodes: BTreeSet<String>,
+    /// The disks or nodes that its rule lists.
+    subjects: BTreeSet<String>,
+    has_new_subject: bool,
+    /// It has fired with this subject before, within a day.
+    is_return: bool,
+    /// It is back without a message: it is muted, keeps returning or flaps.
+    is_quiet_return: bool,
     source_in: Vec<Bucket>,
     target_in: Vec<Bucket>,
     inhibited_by: Option<AlertRef>,
@@ -66,17 +85,24 @@ struct Bucket {
     on_both_sides: bool,
     /// The rule has `__start__`.
     compares_starts: bool,
-    /// The rule has that or `__node__`.
+    /// The rule has `__node__` in `equal`.
+    compares_nodes: bool,
+    /// The rule has `__start__`, or a node as its source.
     is_about_cluster: bool,
 }
 
 impl Bucket {
-    /// Whether the rule lets one alert inhibit the other, by the times at which they began.
-    fn allows(self, source: &AlertRef, target: &AlertRef, was_inhibited: bool) -> bool {
-        let cause = source.key.starts_at;
-        let effect = target.key.starts_at;
+    /// Whether the rule lets one alert inhibit the other, by their nodes and the times at which
+    /// they began.
+    fn allows(self, source: &Entry, target: &Entry) -> bool {
+        // An alert about several nodes is explained only by one that names them all.
+        if self.compares_nodes && !target.several_nodes.is_subset(&source.several_nodes) {
+            return false;
+        }
+        let cause = source.began;
+        let effect = target.began;
         // If one node after the other is sick, a StatefulSet lacks a pod for all that time.
-        let is_late = cause.since(effect) > BEFORE_CAUSE && !was_inhibited;
+        let is_late = cause.since(effect) > BEFORE_CAUSE && !target.was_inhibited;
         !self.compares_starts || (!is_late && effect.since(cause) <= AFTER_CAUSE)
     }
 
@@ -99,7 +125,7 @@ impl Inhibitions {
     pub(crate) fn new(groups: &Groups, rules: &[InhibitRule]) -> Self {
         let mut inhibitions = Self::default();
         for (id, group) in groups.iter() {
-            inhibitions.add(id, group, rules, 0);
+            inhibitions.add(id, group, rules, 0, &BTreeSet::new());
         }
         for (id, group) in groups.iter() {
             for alert in group.firing() {
@@ -114,38 +140,45 @@ impl Inhibitions {
         inhibitions
     }
 
-    /// Adds the alerts of a group that began to fire after a revision, and those with `nodes` that
-    /// were removed. Returns them.
+    /// Adds the alerts of a group that began to fire after a revision, and those of `removed` that
+    /// still fire: they are about other nodes now. Returns them.
     pub(crate) fn add(
         &mut self,
         id: &GroupId,
         group: &Group,
         rules: &[InhibitRule],
         revision: u64,
+        removed: &BTreeSet<AlertKey>,
     ) -> Vec<AlertRef> {
         let mut added = Vec::new();
-        // Nothing inhibits the router's own alerts. That about the partner inhibits others by a
-        // rule that names it.
-        let is_own = group.is_own();
-        if !group.open || (is_own && !group.is_about_partner()) || rules.is_empty() {
+        if !group.open || rules.is_empty() {
             return added;
         }
+        // Two of the router's own alerts take part, and only in rules that name them.
+        let is_own = group.is_own();
+        let is_own_source = group.is_about_partner();
+        let is_own_target = group.silent_sender().is_some();
+        let history = LazyCell::new(|| group.history_by_alert());
         for alert in group.firing() {
-            let has_other_nodes = || {
-                alert.annotations.get("nodes").is_some()
-                    && !self.alerts.contains_key(&alert.reference(id))
-            };
-            if alert.fired_revision <= revision && !has_other_nodes() {
+            if alert.fired_revision <= revision && !removed.contains(&alert.key) {
                 continue;
             }
             let name = alert.labels.get("alertname").unwrap_or_default();
             let mut concerned = self.rules_by_name.find(name, rules);
-            concerned.retain(|(_, rule)| !is_own || rule.names_source(name));
-            let mut entry = Entry::new(alert, &concerned);
             if is_own {
+                concerned.retain(|(_, rule)| {
+                    (is_own_source && rule.names_source(name))
+                        || (is_own_target && rule.names_target(name))
+                });
+            }
+            let mut entry = Entry::new(alert, &concerned);
+            if is_own_source {
                 entry.target_in.clear();
+            } else if is_own {
+                entry.source_in.clear();
             }
             if !entry.source_in.is_empty() || !entry.target_in.is_empty() {
+                entry.is_return = history.repeats(&alert.key).count > 1;
                 let alert = alert.reference(id);
                 // A webhook may contain its end and its beginning.
                 self.remove(&alert);
@@ -260,6 +293,54 @@ impl Inhibitions {
         entry.severity == Severity::Critical && entry.inhibited_by.as_ref() != Some(source)
     }
 
+    /// Whether an alert is news beside a cause that does not inhibit it so far. `is_muted` says
+    /// whether the message that would list it causes no reminders.
+    pub(crate) fn is_news_beside(
+        &self,
+        alert: &AlertRef,
+        source: &AlertRef,
+        is_muted: impl Fn() -> bool,
+    ) -> bool {
+        let effect = self.entry(alert);
+        let cause = self.entry(source);
+        // The message lists it already.
+        if effect.inhibited_by.as_ref() == Some(source) {
+            return false;
+        }
+        let later = effect.began.since(cause.began);
+        // Another disk or node needs a cause that names it, or that names none and began with it.
+        if effect.has_new_subject {
+            let is_explained = if cause.subjects.is_empty() {
+                later <= CRITICAL_AFTER_CAUSE
+            } else {
+                self.do_sources_name_subjects(alert)
+            };
+            if !is_explained {
+                return true;
+            }
+        }
+        // A quiet return has a new start, but nobody was rung for it.
+        if cause.is_quiet_return && !effect.is_return && effect.severity > Severity::Info {
+            return true;
+        }
+        match effect.severity {
+            Severity::Critical => later > CRITICAL_AFTER_CAUSE || is_muted(),
+            // The person has been told of a return before.
+            Severity::Warning => !effect.is_return && later > AFTER_CAUSE && is_muted(),
+            Severity::Info => false,
+        }
+    }
+
+    /// Whether each subject of an alert is also one of an alert that can inhibit it. Two mirrors
+    /// that have each lost a disk have an alert each, and one together.
+    fn do_sources_name_subjects(&self, alert: &AlertRef) -> bool {
+        let is_named = |subject| {
+            let mut sources = self.sources(alert).take(MAX_TRIED);
+            sources.any(|source| self.entry(source).subjects.contains(subject))
+        };
+        self.entry(alert).subjects.iter().all(is_named)
+    }
+
     /// Whether other alerts can inhibit this one.
     pub(crate) fn is_target(&self, alert: &AlertRef) -> bool {
         !self.entry(alert).target_in.is_empty()
@@ -278,8 +359,7 @@ impl Inhibitions {
         buckets
             .flat_map(|bucket| bucket.opposite())
             .filter(move |bucket| {
-                of_source.source_in.contains(bucket)
-                    && bucket.allows(source, target, of_target.was_inhibited)
+                of_source.source_in.contains(bucket) && bucket.allows(of_source, of_target)
             })
     }
 
@@ -288,7 +368,7 @@ impl Inhibitions {
     pub(crate) fn comes_before(&self, alert: &AlertRef, other: &AlertRef) -> bool {
         let first = self.entry(alert);
         let second = self.entry(other);
-        first.due < second.due
+        (first.due, first.received_at) < (second.due, second.received_at)
             && first.severity >= second.severity
             && self.may_inhibit(alert, other)
     }
@@ -328,7 +408,7 @@ impl Inhibitions {
         let entry = self.entry(target);
         // An iterator, so that a storm does not make a list of all sources for each alert.
         let buckets = entry.target_in.iter().flat_map(|bucket| bucket.opposite());
-        let by_rules = buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry));
+        let by_rules = buckets.flat_map(move |bucket| self.sources_in(bucket, entry));
         entry
             .inhibited_by
             .iter()
@@ -338,22 +418,16 @@ impl Inhibitions {
 
     /// The sources that one rule has for an alert. One that is less severe than the alert cannot
     /// inhibit it.
-    fn sources_in(
-        &self,
+    fn sources_in<'a>(
+        &'a self,
         bucket: Bucket,
-        target: &AlertRef,
-        of_target: &Entry,
-    ) -> impl Iterator<Item = &AlertRef> {
-        let Entry {
-            severity,
-            was_inhibited,
-            ..
-        } = *of_target;
+        target: &'a Entry,
+    ) -> impl Iterator<Item = &'a AlertRef> {
         let sources = self.sources.get(&bucket).into_iter().flatten();
-        let as_severe = sources.take_while(move |(Reverse(source), _)| *source >= severity);
+        let as_severe = sources.take_while(|(Reverse(source), _)| *source >= target.severity);
         as_severe
             .map(|(_, source)| source)
-            .filter(move |source| bucket.allows(source, target, was_inhibited))
+            .filter(move |source| bucket.allows(self.entry(source), target))
     }
 
     fn can_explain(&self, source: &AlertRef, target: &AlertRef, of_target: &Entry) -> bool {
@@ -501,6 +575,11 @@ impl Entry {
         if rules.is_empty() {
             return entry;
         }
+        entry.began = alert.fault_began_at();
+        entry.received_at = alert.received_at;
+        entry.subjects = alert.subjects().into_iter().map(str::to_owned).collect();
+        entry.has_new_subject = alert.has_new_subject;
+        entry.is_quiet_return = alert.is_quiet_return || alert.held_until.is_some();
         entry.due = alert.key.starts_at.after(nodes::head_start(alert));
         entry.nodes = alert.annotations.get("nodes").map(Box::from);
         let mut labels = alert.labels.to_labels();
@@ -509,35 +588,33 @@ impl Entry {
         if nodes.is_empty() {
             nodes.push(String::new());
         }
+        if nodes.len() > 1 {
+            entry.several_nodes = nodes.iter().cloned().collect();
+        }
         for node in &nodes {
             InhibitRule::name_node(&mut labels, node);
-            entry.add_buckets(&labels, rules, nodes.len() > 1);
+            entry.add_buckets(&labels, rules);
         }
         entry
     }
 
-    /// An alert about several nodes explains those about each, but none of them explains it.
-    fn add_buckets(
-        &mut self,
-        labels: &Labels,
-        rules: &[(usize, &InhibitRule)],
-        has_more_nodes: bool,
-    ) {
+    fn add_buckets(&mut self, labels: &Labels, rules: &[(usize, &InhibitRule)]) {
         for (index, rule) in rules {
             let sides = rule.sides(labels);
+            // An alert that names several nodes explains its like about each of them.
+            let names_others = rule.compares_nodes() && !self.several_nodes.is_empty();
             let bucket = Bucket {
                 rule: *index,
                 equal_values: rule.equal_values(labels),
-                on_both_sides: sides.source && sides.target,
+                on_both_sides: sides.source && sides.target && !names_others,
                 compares_starts: rule.compares_starts(),
+                compares_nodes: rule.compares_nodes(),
                 is_about_cluster: rule.compares_starts() || rule.has_node_as_source(),
             };
             if sides.source && !self.source_in.contains(&bucket) {
                 self.source_in.push(bucket);
             }
-            if sides.target
-                && !(self.target_in.contains(&bucket) || (has_more_nodes && rule.compares_nodes()))
-            {
+            if sides.target && !self.target_in.contains(&bucket) {
                 self.target_in.push(bucket);
             }
         }

@@ -20,6 +20,7 @@ pub(crate) mod outage;
 pub(crate) mod partner;
 mod resolution;
 mod rules_by_name;
+pub(crate) mod subject;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
 pub(crate) mod watchdog;
@@ -37,7 +38,7 @@ use crate::time::Timestamp;
 pub(crate) use group::Group;
 pub(crate) use groups::Groups;
 pub(crate) use index::Index;
-pub(crate) use inhibitions::Inhibitions;
+pub(crate) use inhibitions::{Inhibitions, MAX_TRIED};
 pub(crate) use target::{DeliveryState, TargetState};
 pub(crate) use tracked_alert::{Inhibition, TrackedAlert};
 

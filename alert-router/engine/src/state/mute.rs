@@ -1,33 +1,51 @@
-//! What a 🔕 mutes: the alerts that its message showed, while they last or keep returning.
+//! What a 🔕 mutes: the alerts that its message showed, with the subjects that it named. It ends
+//! with them, unless the message said that they had returned.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::history::alert_hash;
+use super::subject::Subject;
 use super::{Group, TrackedAlert};
 use crate::policy::Severity;
-use crate::reaction::{Firings, Mute, MutedAlert, Stage};
+use crate::reaction::{Firings, Mute, MutedAlert};
 use crate::time::Timestamp;
 
-/// An alert that stays away for this long is fixed.
+/// An alert that keeps returning is fixed once it has stayed away for this long.
 const FIXED_AFTER: Duration = Duration::from_secs(24 * 3600);
 
 impl Group {
     /// The mute for alerts that a person has seen; `None` if none of them can ring again.
     pub(crate) fn new_mute(&self, seen: &Firings, until: Timestamp) -> Option<Mute> {
         let history = self.history_by_alert();
-        let firing = self.firing_hashes();
+        let firing: BTreeMap<u64, &TrackedAlert> = self
+            .firing()
+            .map(|alert| (alert.firing_id().0, alert))
+            .collect();
         let mut alerts = BTreeMap::new();
-        for (alert, _) in seen {
-            let stage = if history.count(*alert) > 1 {
-                Stage::Returning
-            } else {
-                Stage::First
+        for (alert, starts_at) in seen.iter().copied() {
+            // The history has only the firings of a day.
+            let now = firing.get(&alert).map(|firing| {
+                let recorded = history.subject_of(firing.firing_id());
+                recorded.unwrap_or_else(|| firing.subject())
+            });
+            let Some(subject) = history.subject_of((alert, starts_at)).or(now) else {
+                continue;
             };
-            // The person reacts to what is still wrong, and not to what ended beside it.
-            if firing.contains(alert) || stage == Stage::Returning {
-                let ended_at = None;
-                alerts.insert(*alert, MutedAlert { stage, ended_at });
+            let covers_returns = history.repeats_about(alert, subject).count > 1;
+            let is_meant = match now {
+                // It may fire about another disk than the one that the message showed.
+                Some(now) => subject.is_same(now),
+                // The person reacts to what is still wrong, and not to what ended beside it.
+                None => covers_returns,
+            };
+            if is_meant {
+                let muted = MutedAlert {
+                    subject,
+                    covers_returns,
+                    ended_at: None,
+                };
+                alerts.insert(alert, muted);
             }
         }
         if alerts.is_empty() {
@@ -47,10 +65,8 @@ impl Group {
 
     /// Until when a 🔕 covers an alert.
     pub(crate) fn mute_of(&self, alert: &TrackedAlert) -> Option<Timestamp> {
-        let covers = |mute: &&Mute| {
-            let muted = mute.alerts.get(&alert_hash(&alert.key.fingerprint));
-            muted.is_some_and(|muted| muted.stage != Stage::Back)
-        };
+        let alert = alert_hash(&alert.key.fingerprint);
+        let covers = |mute: &&Mute| mute.alerts.contains_key(&alert);
         self.mutes().filter(covers).map(|mute| mute.until).max()
     }
 
@@ -63,41 +79,48 @@ impl Group {
         ringing.map(|alert| self.mute_of(alert)).min().flatten()
     }
 
-    /// Records that an alert fires again. Returns whether a 🔕 covers that.
-    pub(crate) fn return_under_mute(&mut self, fingerprint: &str, severity: Severity) -> bool {
+    /// Records that an alert fires again, or with `goes_on` that it only has another start. Returns
+    /// whether a 🔕 covers that. Those that do not, end for this alert.
+    pub(crate) fn return_under_mute(
+        &mut self,
+        fingerprint: &str,
+        subject: Subject,
+        goes_on: bool,
+    ) -> bool {
+        let alert = alert_hash(fingerprint);
+        let covers = |muted: &MutedAlert| {
+            muted.subject.is_same(subject) && (muted.covers_returns || goes_on)
+        };
         let mut is_covered = false;
         for mute in self.mutes_mut() {
-            let Some(muted) = mute.alerts.get_mut(&alert_hash(fingerprint)) else {
-                continue;
-            };
-            // Without an end, the sender has only given the same fault another start.
-            if muted.ended_at.take().is_some() {
-                // The person saw its ✅, and believes that it is fixed.
-                let is_news = muted.stage == Stage::First && severity == Severity::Critical;
-                muted.stage = if is_news {
-                    Stage::Back
-                } else {
-                    Stage::Returning
-                };
+            if mute.alerts.get(&alert).is_some_and(covers) {
+                is_covered = true;
+            } else {
+                mute.alerts.remove(&alert);
             }
-            is_covered |= muted.stage != Stage::Back;
         }
         is_covered
     }
 
-    /// Records which muted alerts have ended.
+    /// Records which muted alerts have ended, and ends the mutes that cover nothing any more.
     pub(crate) fn record_muted_ends(&mut self) {
         if self.mutes().next().is_none() {
             return;
         }
         let firing = self.firing_hashes();
         let at = self.changed_at;
-        for (alert, muted) in self.mutes_mut().flat_map(|mute| &mut mute.alerts) {
-            if firing.contains(alert) {
-                muted.ended_at = None;
-            } else {
+        for mute in self.mutes_mut() {
+            mute.alerts.retain(|alert, muted| {
+                if firing.contains(alert) {
+                    muted.ended_at = None;
+                    return true;
+                }
                 muted.ended_at.get_or_insert(at);
-            }
+                muted.covers_returns
+            });
+        }
+        for message in &mut self.watched {
+            message.mute.take_if(|mute| mute.alerts.is_empty());
         }
     }
 
@@ -126,7 +149,7 @@ impl Group {
 impl MutedAlert {
     fn is_fixed(&self, at: Timestamp) -> bool {
         self.ended_at
-            .is_some_and(|ended_at| at.since(ended_at) >= FIXED_AFTER)
+            .is_some_and(|ended_at| !self.covers_returns || at.since(ended_at) >= FIXED_AFTER)
     }
 }
 

@@ -12,8 +12,8 @@ const MAX_NODES: usize = 16;
 /// The hosts whose absence explains an alert: those in its annotation `nodes`, or else its own.
 pub(crate) fn of(alert: &TrackedAlert) -> Vec<String> {
     match alert.annotations.get("nodes") {
-        Some(nodes) => nodes.split_whitespace().map(str::to_owned).collect(),
-        None => Vec::from_iter(host(&alert.labels)),
+        Some(nodes) if !nodes.is_empty() => nodes.split_whitespace().map(str::to_owned).collect(),
+        _ => Vec::from_iter(host(&alert.labels)),
     }
 }
 
@@ -34,6 +34,8 @@ pub(crate) fn head_start(alert: &TrackedAlert) -> Duration {
         Some("SourceStale") if alert.labels.get("role") == Some("quorum") => 10,
         Some("KubeAggregatedAPIDown") => 9,
         Some("TargetDown" | "KubeDaemonSetNotScheduled" | "KubeNodeDown") => 5,
+        // Its hosts went away up to two minutes apart, and a later one may be critical.
+        Some("ExporterDown") if of(alert).len() > 1 => 3,
         // The chart names that pod by its cluster, so it is not known on which node it ran.
         Some("ExporterDown") if is_for_backups => 5,
         // These wait as long as the alerts that say more about their app, and may be a scrape

@@ -1,10 +1,12 @@
 //! One firing of an alert, from its start to its end.
 
+use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 
 use serde::{Deserialize, Serialize};
 
 use super::certainty::{Certainty, UNKNOWN_AFTER};
+use super::subject::SUBJECTS;
 use crate::labels::packed::{PackedLabels, pairs};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::Severity;
@@ -13,7 +15,7 @@ use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Status, grafana};
 
 /// The annotations that messages are made of. The others are not stored.
-const STORED_ANNOTATIONS: [&str; 11] = [
+const STORED_ANNOTATIONS: [&str; 12] = [
     "action",
     "dashboard",
     "dashboard_url",
@@ -24,6 +26,7 @@ const STORED_ANNOTATIONS: [&str; 11] = [
     "over",
     "runbook",
     "runbook_url",
+    SUBJECTS,
     "summary",
 ];
 
@@ -57,6 +60,9 @@ pub(crate) struct TrackedAlert {
     /// It is back, and no target needs a message about that: it is muted, or keeps returning.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_quiet_return: bool,
+    /// It has got another disk or node while it fired, at `changed_at`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) has_new_subject: bool,
     /// The same alert fires with a later start, so webhooks about this firing are outdated.
     pub(crate) superseded: bool,
     /// The sender's last complete webhook did not contain it. It may be silenced or inhibited, so
@@ -131,6 +137,7 @@ impl TrackedAlert {
             continues: None,
             announced_before: false,
             is_quiet_return: false,
+            has_new_subject: false,
             superseded: false,
             absent: false,
             was_listed: false,
@@ -166,12 +173,19 @@ impl TrackedAlert {
         replace(&mut self.value, &alert.value);
         let replaced = grafana::annotations(alert);
         let annotations = replaced.as_ref().unwrap_or(&alert.annotations);
-        let stored = || pairs(annotations).filter(|(name, _)| STORED_ANNOTATIONS.contains(name));
+        let mut stored: BTreeMap<&str, &str> = pairs(annotations)
+            .filter(|(name, _)| STORED_ANNOTATIONS.contains(name))
+            .collect();
+        // A list may be empty for a while. The next one is compared with the last that was not.
+        if stored.get(SUBJECTS).is_none_or(|list| list.is_empty()) {
+            stored.extend(self.annotations.get(SUBJECTS).map(|last| (SUBJECTS, last)));
+        }
         // Without data the templates of a rule find nothing, so the texts of the fault are kept.
         let lacks_details =
             Evidence::of(alert).is_some_and(|evidence| evidence.finding != Finding::Fault);
         let is_kept =
             annotations.is_empty() || (lacks_details && self.annotations.iter().next().is_some());
+        let stored = || stored.iter().map(|(name, value)| (*name, *value));
         if !is_kept && !self.annotations.iter().eq(stored()) {
             self.annotations = PackedLabels::new(stored());
             changed = true;
@@ -208,6 +222,7 @@ impl TrackedAlert {
         self.fired_revision = revision;
         self.continues = None;
         self.is_quiet_return = false;
+        self.has_new_subject = false;
     }
 
     /// Whether a target that was sent its group up to `sent_revision` must still hear of it.
@@ -249,6 +264,15 @@ impl TrackedAlert {
                 after_others.max(at.after(UNKNOWN_AFTER))
             }
             _ => after_others,
+        }
+    }
+
+    /// When its present fault began: that of its newest subject, if it has got one since its start.
+    pub(crate) fn fault_began_at(&self) -> Timestamp {
+        if self.has_new_subject {
+            self.changed_at
+        } else {
+            self.key.starts_at
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::history::alert_hash;
+use super::history::firing_id;
 use super::{Group, State, TrackedAlert};
 use crate::names::TargetName;
 use crate::notification::{Kind, Notification};
@@ -40,7 +40,7 @@ impl WatchedMessage {
 
 impl TrackedAlert {
     pub(crate) fn firing_id(&self) -> FiringId {
-        (alert_hash(&self.key.fingerprint), self.key.starts_at)
+        firing_id(&self.key)
     }
 }
 

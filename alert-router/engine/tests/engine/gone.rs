@@ -3,7 +3,7 @@
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{AlertKey, DecisionKind, Kind, Webhook};
 
-use crate::support::{HOUR, World, critical, discord, hook, policy, warning};
+use crate::support::{HOUR, World, critical, discord, hook, over, policy, warning};
 
 fn firing(world: &World) -> Vec<AlertKey> {
     world
@@ -65,4 +65,22 @@ fn a_webhook_that_was_made_from_the_api_keeps_the_address_of_the_sender() {
         .map(|alert| alert.origin)
         .collect();
     assert_eq!(origins, ["http://pi-1:9093"; 2]);
+}
+
+/// Alertmanager believes that the router still has such an alert, and sends nothing at its return.
+#[test]
+fn an_end_that_no_webhook_has_reported_is_marked_for_the_comparison() {
+    let tank = critical("tank");
+    for is_inferred in [true, false] {
+        let mut world = World::new(policy());
+        world.receive(hook("odin", std::slice::from_ref(&tank)));
+        if is_inferred {
+            let alerts = firing(&world);
+            let source = "am".into();
+            world.wait(HOUR).apply(&Event::Gone { source, alerts });
+        } else {
+            world.wait(HOUR).receive(hook("odin", &[over(&tank)]));
+        }
+        assert_eq!(world.engine.ended_unsent("am", &tank), is_inferred);
+    }
 }

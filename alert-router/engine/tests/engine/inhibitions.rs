@@ -417,12 +417,14 @@ fn an_alert_that_may_have_ended_hides_no_others() {
 }
 
 #[test]
-fn a_new_critical_alert_is_not_hidden_behind_an_old_or_acknowledged_cause() {
+fn a_new_alert_is_not_hidden_behind_an_old_or_acknowledged_cause() {
     for (severity, minutes, is_acknowledged, is_sent) in [
         ("critical", 5, false, false),
         ("critical", 20, false, true),
         ("critical", 5, true, true),
         ("warning", 20, true, false),
+        ("warning", 40, false, false),
+        ("warning", 40, true, true),
     ] {
         let mut world = World::new(rules(&[("Pool", "Files")]));
         let pool = alert("Pool", "critical", "odin");

@@ -37,3 +37,4 @@ mod silence;
 mod support;
 mod truth;
 mod unknown;
+mod waits;

@@ -14,13 +14,14 @@
 //! - checkpoint and journal make the same engine, byte for byte; every table keeps its bound.
 //!
 //! `faults` judges the messages by what is really wrong, behind a Prometheus and an Alertmanager
-//! that fail.
+//! that fail. `subjects` has faults that differ only in their text.
 
 mod chain;
 mod faults;
 mod journal;
 mod peer;
 mod sender;
+mod subjects;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -289,6 +289,31 @@ fn a_warning_that_joins_is_named_once_by_whichever_router_can() {
     }
 }
 
+/// Each router finds it in its own comparison with Alertmanager.
+#[test]
+fn another_disk_of_one_alert_rings_once_whichever_router_finds_it_first() {
+    let about = |disks: &str| {
+        let summary = format!("odin: pool tank lost {disks}. Replace it");
+        let annotations = labels(&[("summary", &summary), ("subjects", disks)]);
+        [Alert {
+            annotations,
+            ..critical("tank")
+        }]
+    };
+    for order in [[PRIMARY, STANDBY], [STANDBY, PRIMARY]] {
+        let mut pair = Pair::new();
+        pair.receive("g", &about("sda")).run(600);
+        for router in order {
+            let world = &mut pair.routers[router].world;
+            world.receive(hook("g", &about("sda sdb")));
+            pair.run(50);
+        }
+        let mut told = pair.run(600).told(&discord(), "sdb");
+        told.retain(|(_, kind)| *kind != Kind::Edit);
+        assert_eq!(told.len(), 1, "{order:?}: {:#?}", pair.sent);
+    }
+}
+
 #[test]
 fn a_healthy_pair_sends_what_one_router_would() {
     let (mut pair, tank, usb) = (Pair::new(), critical("tank"), critical("usb"));

@@ -298,3 +298,69 @@ fn a_digest_has_the_first_step_and_takes_no_reaction() {
     );
     assert_eq!(open(&world), []);
 }
+
+/// The same alert about another disk, which only its text names.
+fn about(alert: &Alert, disk: &str) -> Alert {
+    let mut alert = alert.clone();
+    let summary = format!("odin: pool tank lost a disk ({disk}), 3 errors. Replace it");
+    alert.annotations.insert("summary".to_owned(), summary);
+    alert
+}
+
+#[test]
+fn a_mute_ends_with_its_alert_unless_the_message_said_again() {
+    for alert in [warning("tank"), critical("tank")] {
+        let mut world = told(std::slice::from_ref(&alert));
+        react(&mut world, "m1", Reaction::Silence, None);
+        world.wait(HOUR).receive(hook("g", &[over(&alert)]));
+        assert_eq!(muted(&world), [""; 0]);
+        world.deliver_all(&discord());
+        assert_eq!(come_and_go(world.wait(HOUR), &alert, 0), 1);
+    }
+}
+
+#[test]
+fn another_disk_is_no_return_and_other_numbers_are_no_other_disk() {
+    for alert in [warning("tank"), critical("tank")] {
+        let third = about(&alert, "…0003");
+        let mut world = told(&[]);
+        assert_eq!(
+            [0; 2].map(|_| come_and_go(&mut world, &third, HOUR)),
+            [1, 1]
+        );
+        let newest = open(&world).remove(0).id;
+        react(&mut world, &newest, Reaction::Silence, None);
+        let mut recounted = third.clone();
+        let summary = third.annotations["summary"].replace("3 errors", "1 error");
+        recounted.annotations.insert("summary".to_owned(), summary);
+        assert_eq!(come_and_go(&mut world, &recounted, HOUR), 0);
+        assert_eq!(come_and_go(&mut world, &about(&alert, "…0001"), HOUR), 1);
+    }
+}
+
+/// 0.4.0 has written this checkpoint. Each group has a critical alert with a 🔕: `first` fires,
+/// `back` has returned once since, and the other two keep returning and are away.
+#[test]
+fn the_mutes_of_0_4_hold() {
+    let checkpoint = include_bytes!("../../fixtures/0.4.0/mutes.checkpoint");
+    let mut world = World::fresh(policy());
+    world.engine = Engine::restore(policy(), checkpoint).unwrap();
+    world.now = gjallarhorn_engine::Timestamp(1_795_500_615_000);
+    world.configure().wait(4 * HOUR);
+    let mut rings = |pool: &str, subjects: &str| {
+        let mut known = world.engine.reported_alerts("am").into_iter();
+        let mut alert = critical(pool);
+        let firing = known.find(|known| known.key.fingerprint == alert.fingerprint);
+        alert.starts_at = firing.map_or(world.now, |firing| firing.starts_at);
+        alert.annotations.insert("subjects".into(), subjects.into());
+        let kinds = world.receive(hook(pool, &[alert])).deliver_all(&discord());
+        kinds.iter().any(|kind| *kind != Kind::Edit)
+    };
+    // The new rules list the disk that was muted.
+    assert!(!rings("first", "1003"));
+    assert!(rings("back", ""), "its reminder");
+    assert!(!rings("returning", ""));
+    // Nobody knows which node was muted.
+    assert!(rings("voters", "pi-3"));
+    assert!(rings("first", "1001 1003"));
+}

@@ -86,6 +86,7 @@ fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
             .filter(|alert| engine.ended_unsent(name, alert))
             .map(|alert| alert.fingerprint.clone())
             .collect(),
+        with_new_subjects: engine.with_new_subjects(name, &listed),
         lacks_watchdog: engine
             .last_watchdog_at(name)
             .is_none_or(|at| now.since(at) >= WATCHDOG_LATE),

@@ -92,7 +92,7 @@ impl State {
                     context.at,
                 );
             }
-            self.record_ends(&group, &transitions.ended().collect());
+            self.record_ends(&group, &transitions.ended().collect(), true);
             group.conclude(context, id, &transitions, &watchdogs);
             if group.unknown().count() != unknown {
                 changed.push(id.clone());
@@ -124,8 +124,14 @@ impl State {
         });
     }
 
-    /// Remembers ends, so that later webhooks about the same firings are recognised.
-    pub(crate) fn record_ends(&mut self, group: &Group, keys: &BTreeSet<&AlertKey>) {
+    /// Remembers ends, so that later webhooks about the same firings are recognised. `is_inferred`
+    /// says that no webhook has reported them.
+    pub(crate) fn record_ends(
+        &mut self,
+        group: &Group,
+        keys: &BTreeSet<&AlertKey>,
+        is_inferred: bool,
+    ) {
         let Some(sender) = self.senders.get_mut(&group.sender) else {
             return;
         };
@@ -133,9 +139,9 @@ impl State {
             .alerts
             .iter()
             .filter(|alert| !alert.firing && keys.contains(&alert.key));
-        let was_suppressed = group.suppression.is_some();
-        for alert in ended.filter(|alert| alert.certainty.is_some() || was_suppressed) {
-            sender.ended.record(alert, was_suppressed);
+        let is_unsent = is_inferred || group.suppression.is_some();
+        for alert in ended.filter(|alert| alert.certainty.is_some() || is_unsent) {
+            sender.ended.record(alert, is_unsent);
         }
     }
 

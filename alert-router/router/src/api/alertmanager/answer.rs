@@ -112,17 +112,17 @@ impl Alert {
         Some(Timestamp(start.as_millisecond()))
     }
 
-    /// The alert as the engine knows it, with no annotation but its evidence.
+    /// The alert as the engine knows it, with no annotations but its evidence and its subjects.
     pub(crate) fn firing(&self) -> gjallarhorn_engine::Alert {
-        let evidence = self.annotations["evidence"]
-            .as_str()
-            .filter(|text| text.len() <= MAX_EVIDENCE);
+        let annotation = |name: &str| {
+            let text = self.annotations[name].as_str();
+            let text = text.filter(|text| text.len() <= MAX_EVIDENCE)?;
+            Some((name.to_owned(), text.to_owned()))
+        };
+        let names = ["evidence", "subjects"].into_iter();
         gjallarhorn_engine::Alert {
             labels: self.labels.clone(),
-            annotations: evidence
-                .map(|text| ("evidence".to_owned(), text.to_owned()))
-                .into_iter()
-                .collect(),
+            annotations: names.filter_map(annotation).collect(),
             starts_at: self.start().unwrap_or_default(),
             fingerprint: self.fingerprint.clone(),
             ..Default::default()

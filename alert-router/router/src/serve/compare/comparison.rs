@@ -4,17 +4,17 @@
 //!   certain only while it gets alerts at all, which its alert Watchdog shows.
 //! - An alert that it has had for minutes, and that this router does not know, is processed like a
 //!   webhook.
-//! - The same is done if the words of its summary have changed.
+//! - The same is done if the words of its summary have changed, or it has another subject.
 //! - If it has silenced or inhibited all alerts of a group, its message says so.
 //!
 //! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only
 //! if the API has listed it, or another alert of the same sender with the same `externalURL`.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::net::IpAddr;
 use std::time::Duration;
 
 use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppression, Timestamp};
+use gjallarhorn_text::words::without_amounts;
 use serde_json::Value;
 use tokio::time::Instant;
 
@@ -44,6 +44,8 @@ pub(super) struct Sender {
     pub(super) ended: BTreeSet<String>,
     /// The fingerprints of alerts that Alertmanager has, and whose last end it has not sent.
     pub(super) returned: BTreeSet<String>,
+    /// The fingerprints of alerts that fire here, and have another disk or node there.
+    pub(super) with_new_subjects: Vec<String>,
     /// Its Watchdog alert does not arrive as a webhook every few minutes.
     pub(super) lacks_watchdog: bool,
 }
@@ -162,6 +164,7 @@ impl Comparison {
             };
             let returned = sender.returned.iter().filter(is_sent);
             wanted.extend(returned.filter(|one| !known.contains(one)).cloned());
+            wanted.extend(sender.with_new_subjects.iter().filter(is_sent).cloned());
             for group in own {
                 if group
                     .alerts
@@ -351,18 +354,8 @@ fn with_other_annotations(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
         .collect()
 }
 
-/// The words of a summary without its amounts and times, which may change with each evaluation. The
-/// digits of a name, an address, a serial number or a guid stay.
 fn words(summary: Option<&str>) -> impl Iterator<Item = &str> {
-    const LONGEST_AMOUNT: usize = 12;
-    let all = summary.unwrap_or_default().split_whitespace();
-    let is_amount = |word: &str| {
-        word.starts_with(|letter: char| letter.is_ascii_digit())
-            && word.len() <= LONGEST_AMOUNT
-            && word.parse::<IpAddr>().is_err()
-    };
-    all.map(|word| word.trim_matches(|letter: char| letter.is_ascii_punctuation()))
-        .filter(move |word| !is_amount(word))
+    without_amounts(summary.unwrap_or_default())
 }
 
 /// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not

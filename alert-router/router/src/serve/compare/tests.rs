@@ -347,6 +347,15 @@ fn another_missing_voter_is_passed_on_at_once() {
 }
 
 #[test]
+fn a_new_subject_is_passed_on_at_once() {
+    let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
+    assert!(after(0, &senders, &answer("Pool"))[0].unsent.is_empty());
+    let fingerprint = senders[0].alerts[0].key.fingerprint.clone();
+    senders[0].with_new_subjects = vec![fingerprint];
+    assert_eq!(after(0, &senders, &answer("Pool"))[0].unsent.len(), 1);
+}
+
+#[test]
 fn other_words_in_the_line_of_our_own_rule_are_passed_on_and_other_numbers_are_not() {
     let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
     senders[0].alerts[0].summary =

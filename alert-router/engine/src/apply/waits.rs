@@ -1,0 +1,113 @@
+//! Some alerts wait before their first message, and get none if they end meanwhile: those about the
+//! absence of the router or its node, and the one about a cluster whose hosts may all be off.
+
+use std::time::Duration;
+
+use crate::policy::Policy;
+use crate::state::{Group, State, TrackedAlert};
+use crate::time::Timestamp;
+
+/// How long after the router's start an alert about its absence may go on. The rules about
+/// Alertmanager look back for up to 15 minutes.
+const AFTER_START: Duration = Duration::from_secs(20 * 60);
+/// The same for an alert about its node, which has to join its cluster again.
+const NODE_AFTER_START: Duration = Duration::from_secs(5 * 60);
+/// How long after a cluster's last Watchdog alert the alert about its hosts arrives: up to two
+/// minutes until the power fails, the ten of ExporterDown, and one on its way.
+const UNTIL_HOSTS_ARE_DOWN: Duration = Duration::from_secs(13 * 60);
+
+/// These fire because the router is away.
+const ABOUT_DELIVERY: [&str; 4] = [
+    "RouterDown",
+    "AlertmanagerNotSending",
+    "AlertmanagerFailedToSendAlerts",
+    "AlertmanagerClusterFailedToSendAlerts",
+];
+/// So do these, if a label names the router's job, pod or unit.
+const ABOUT_ANY_PROGRAM: [&str; 8] = [
+    "TargetDown",
+    "ScrapeFailing",
+    "AppDown",
+    "HostUnitFailed",
+    "NodeSystemdServiceFailed",
+    "KubePodNotReady",
+    "KubePodCrashLooping",
+    "KubeStatefulSetReplicasMismatch",
+];
+
+/// These say that a node is down. A router in a pod does not know which node is its own.
+const ABOUT_NODE: [&str; 10] = [
+    "ExporterDown",
+    "QuorumNoTolerance",
+    "VoterDown",
+    "HaStatusLies",
+    "GhostMember",
+    "ApiServerDown",
+    "NodeNotReady",
+    "KubeNodeDown",
+    "KubeNodeNotReady",
+    "KubeNodeUnreachable",
+];
+
+/// What decides until when the alerts of one group wait.
+#[derive(Clone, Copy)]
+pub(super) struct Waits {
+    first_event_at: Timestamp,
+    started_at: Timestamp,
+    /// If the group reports a silent cluster, its last Watchdog alert.
+    cluster_heard_at: Option<Timestamp>,
+}
+
+impl Waits {
+    /// `None` if the alert does not wait.
+    pub(super) fn until(self, alert: &TrackedAlert) -> Option<Timestamp> {
+        if let Some(heard_at) = self.cluster_heard_at {
+            return Some(heard_at.after(UNTIL_HOSTS_ARE_DOWN));
+        }
+        let name = alert.labels.get("alertname").unwrap_or_default();
+        let names_router = || {
+            let mut values = alert.labels.iter().map(|(_, value)| value);
+            values.any(|value| value.contains("gjallarhorn-router"))
+        };
+        if ABOUT_DELIVERY.contains(&name) || (ABOUT_ANY_PROGRAM.contains(&name) && names_router()) {
+            return Some(self.started_at.after(AFTER_START));
+        }
+        // It has not arrived earlier because the router was away.
+        let was_missed = (self.first_event_at..self.started_at).contains(&alert.key.starts_at)
+            && alert.received_at >= self.started_at;
+        if was_missed && ABOUT_NODE.contains(&name) {
+            return Some(self.started_at.after(NODE_AFTER_START));
+        }
+        None
+    }
+}
+
+impl State {
+    pub(super) fn waits(&self, policy: &Policy, group: &Group) -> Waits {
+        Waits {
+            first_event_at: self.first_event_at.unwrap_or_default(),
+            started_at: self.started_at,
+            cluster_heard_at: self.last_watchdog_of_silent_cluster(policy, group),
+        }
+    }
+
+    /// If a group reports a silent sender whose hosts another sender may watch, the arrival of its
+    /// last Watchdog alert.
+    pub(super) fn last_watchdog_of_silent_cluster(
+        &self,
+        policy: &Policy,
+        group: &Group,
+    ) -> Option<Timestamp> {
+        let name = group.silent_sender()?;
+        // The configuration says when the silence of this sender rings.
+        if policy.expects_rules(name) || policy.silent_after.contains_key(name) {
+            return None;
+        }
+        // Only a sender with this project's rules reports hosts.
+        let mut senders = self.senders.iter();
+        if !senders.any(|(other, state)| policy.expects_rules(other) && !state.silent) {
+            return None;
+        }
+        self.senders.get(name)?.watchdog_arrivals.last().copied()
+    }
+}
