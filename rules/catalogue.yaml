@@ -726,6 +726,7 @@ alerts:
           {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
           {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
         condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>
+        subjects: '{{ range $i, $node := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" }}{{ if $i }} {{ end }}{{ .Labels.instance }}{{ end }}'
         summary: |-
           {{ $nodes := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) -}}
           {{ $labels.cluster }}: {{ $labels.file }}
@@ -1001,7 +1002,10 @@ alerts:
         or gjallarhorn:current{alertname="ExporterDown",severity="critical"}
         and on (job, instance) (up{job=~".*gjallarhorn-exporter.*"})
       annotations:
-        description: '{{ if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+        description: |-
+          {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+          {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
+          {{- else if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
     - severity: warning
       wait: 600
       observed: |-
@@ -1030,7 +1034,10 @@ alerts:
         or gjallarhorn:current{alertname="ExporterDown",severity="warning"}
         and on (job, instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
       annotations:
-        description: '{{ if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+        description: |-
+          {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+          {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
+          {{- else if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
   FluxStuck:
     set: house
     file: gitops

@@ -3,11 +3,12 @@
 # alertmanager.yml. rules/tests/inhibitions.txt is their test. A cause never waits longer than what it explains, or else the two explain
 # each other; rules/tests/waits.txt has the exceptions.
 #
-# An alert explains others on the same host and, where both have one, about the same pool.
+# Two alerts that may be about different things need the same subject in `equal`, or `__start__`. rules/tests/subjects.txt has the
+# exceptions.
 #
 # Only the router knows `__node__` and `__start__` (docs/muting.md). In Alertmanager a rule with `__node__` does nothing, and `__start__`
 # is always equal. So of two rules by which alerts explain each other, one has `__node__`: the router lets the first alert keep its
-# message, while Alertmanager would mute both.
+# message, while Alertmanager would mute both. `__node__` also keeps Alertmanager from hiding a fault of another disk that begins later.
 inhibit_rules:
   # A pool that is missing, unavailable or suspended explains everything else about it.
   - source_matchers: [alertname="ZfsPoolMissing"]
@@ -31,13 +32,13 @@ inhibit_rules:
     target_matchers: [alertname="ZfsPoolDegraded"]
     equal: [instance, pool]
   - source_matchers: [alertname=~"ZfsRedundancyExhausted|ZfsPoolDegraded"]
-    target_matchers: [alertname="ZfsDeviceErrors", state="degraded"]
-    equal: [instance, pool]
+    target_matchers: [alertname="ZfsDeviceErrors", state="degraded", __node__!=""]
+    equal: [instance, pool, __start__]
   # Damaged files come from the errors of a disk.
   - source_matchers: [alertname="ZfsDataErrors"]
-    target_matchers: [alertname=~"ZfsDeviceErrors|ZfsErrorsOnMostDisks"]
-    equal: [instance, pool]
-  # Errors on most disks have one cause. A pool that is degraded much later is news. `__node__` keeps Alertmanager from hiding that.
+    target_matchers: [alertname=~"ZfsDeviceErrors|ZfsErrorsOnMostDisks", __node__!=""]
+    equal: [instance, pool, __start__]
+  # Errors on most disks have one cause. A pool that is degraded much later is news.
   - source_matchers: [alertname="ZfsErrorsOnMostDisks"]
     target_matchers: [alertname=~"ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsDiskLagging|SmartCableErrors"]
     equal: [instance, pool]
@@ -124,8 +125,11 @@ inhibit_rules:
     equal: [cluster]
   # One voter is down: one line says so, with its name and what not to do.
   - source_matchers: [alertname="QuorumNoTolerance"]
-    target_matchers: [alertname=~"HaStatusLies|Voter.*|DomainNotTolerated"]
+    target_matchers: [alertname=~"HaStatusLies|Voter(Down|NotPromoted)|DomainNotTolerated"]
     equal: [cluster]
+  - source_matchers: [alertname="QuorumNoTolerance"]
+    target_matchers: [alertname="VoterLagging"]
+    equal: [cluster, __start__]
   # Before that: the alert that names the voter explains why the status is wrong.
   - source_matchers: [alertname=~"Voter(Down|Lagging)"]
     target_matchers: [alertname="HaStatusLies"]
@@ -159,7 +163,7 @@ inhibit_rules:
   # Why the data has dropped out of this target.
   - source_matchers: [alertname=~"Backup(PartMissing|Lost|Empty|Shrunk|ScheduleRemoved)"]
     target_matchers: [alertname="BackupDataDropped"]
-    equal: [instance, target]
+    equal: [instance, target, __start__]
   - source_matchers: [alertname="BackupDataDropped"]
     target_matchers: [alertname="BackupMissing"]
     equal: [instance, type, data]
@@ -215,7 +219,7 @@ inhibit_rules:
     equal: [instance]
   - source_matchers: [alertname=~"RoleMissing|NodeHostnameMismatch"]
     target_matchers: [alertname="HostnameChanged"]
-    equal: [instance]
+    equal: [instance, __start__]
   - source_matchers: [alertname=~"Source(Blocked|Lost)"]
     target_matchers: [alertname=~"SourceStale|PiSensorLost|PiSamplerStale"]
     equal: [instance, role, source]
@@ -229,6 +233,13 @@ inhibit_rules:
   - source_matchers: [alertname="RouterDown"]
     target_matchers: [alertname=~"Router(OldestUndelivered|TargetDown|JournalDown|DeadLetters)"]
     equal: [instance]
+  # A router that is down is one message, also from its partner.
+  - source_matchers: [alertname="RouterDown"]
+    target_matchers: [alertname=~"Alertmanager(NotSending|(Cluster|)FailedToSendAlerts)", integration="webhook"]
+    equal: [__start__]
+  - source_matchers: [alertname="RouterDown"]
+    target_matchers: [alertname="TargetDown", job=~".*gjallarhorn-router.*"]
+    equal: [__start__]
   - source_matchers: [alertname="RouterTargetDown"]
     target_matchers: [alertname="RouterOldestUndelivered"]
     equal: [instance, target]
@@ -238,25 +249,22 @@ inhibit_rules:
     equal: [instance]
   # ext4 stops writing after an error. The two alerts have different names for the file system.
   - source_matchers: [alertname="DiskErrors"]
-    target_matchers: [alertname="HostDiskReadOnly"]
-    equal: [instance]
-  # A disk that drops off has errors first, or at the same time. SMART misses it some minutes later.
+    target_matchers: [alertname="HostDiskReadOnly", __node__!=""]
+    equal: [instance, __start__]
+  # A disk that drops off has errors first, or at the same time.
   - source_matchers: [alertname="DiskErrors"]
     target_matchers: [alertname="HostDiskMissing", __node__!=""]
     equal: [instance, __start__]
   - source_matchers: [alertname="HostDiskMissing"]
     target_matchers: [alertname="HostDiskReadOnly"]
     equal: [instance, mountpoint]
-  - source_matchers: [alertname="HostDiskMissing"]
-    target_matchers: [alertname="SmartDiskGone"]
-    equal: [instance]
   # A full disk or memory explains what stops because of it.
   - source_matchers: [alertname="HostDiskFull"]
     target_matchers: [alertname="HostDiskFilling"]
     equal: [instance, device]
   - source_matchers: [alertname="HostDiskFull"]
     target_matchers: [alertname=~"KubeNodeEvicting|PrometheusNotStoring", condition!="MemoryPressure"]
-    equal: [instance]
+    equal: [instance, __start__]
   - source_matchers: [alertname="HostOutOfMemory"]
     target_matchers: [alertname="HostMemoryLow"]
     equal: [instance]
@@ -269,10 +277,10 @@ inhibit_rules:
   # The kernel counts it, and Kubernetes has the name of the pod.
   - source_matchers: [alertname="AppOutOfMemory"]
     target_matchers: [alertname=~"Host(OutOfMemory|MemoryLimitReached)"]
-    equal: [instance]
+    equal: [instance, __start__]
   - source_matchers: [alertname="ZfsPoolFull"]
     target_matchers: [alertname="MinioFull"]
-    equal: [cluster]
+    equal: [cluster, __start__]
   # The same hardware.
   - source_matchers: [alertname="EccUncorrected"]
     target_matchers: [alertname="EccCorrected"]
@@ -318,10 +326,17 @@ inhibit_rules:
     equal: [serial]
   - source_matchers: [alertname="PiTooHot"]
     target_matchers: [alertname="HostTooHot"]
-    equal: [instance]
+    equal: [instance, __start__]
   - source_matchers: [alertname="PiUnderVoltage"]
     target_matchers: [alertname="HostRebootLoop"]
-    equal: [instance]
+    equal: [instance, __start__]
+  # Hosts that go away together are one message: each of their alerts names them all. A cluster on them sends nothing meanwhile.
+  - source_matchers: [alertname="ExporterDown", __node__!=""]
+    target_matchers: [alertname="ExporterDown"]
+    equal: [__node__, __start__]
+  - source_matchers: [alertname=~"ExporterDown|QuorumNoTolerance", __node__!=""]
+    target_matchers: [alertname="SenderSilent"]
+    equal: [__start__]
   # A host that is down.
   - source_matchers: [alertname="ExporterDown"]
     target_matchers: [alertname=~"KubeNodeDown|NodeNotReady|ScrapeFailing"]
@@ -368,13 +383,16 @@ inhibit_rules:
   # The kubelet takes pods again only five minutes after there is space.
   - source_matchers: [alertname="HostDiskFull", __node__!=""]
     target_matchers: [alertname="KubeNodeEvicting", condition="DiskPressure"]
-    equal: [__node__]
+    equal: [__node__, __start__]
   # An app whose volume is on that node. One that could have started on another node names none, and is news.
-  - source_matchers: &node_without_pods
-      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable|Drained|Evicting)|HostDiskFull"
+  - source_matchers:
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable|Drained)"
       - __node__!=""
     target_matchers: [alertname="AppDown"]
     equal: [__node__]
+  - source_matchers: [alertname=~"KubeNodeEvicting|HostDiskFull", __node__!=""]
+    target_matchers: [alertname="AppDown"]
+    equal: [__node__, __start__]
   # These name no node, and fire for as long as any is down.
   - source_matchers: *sick_node
     target_matchers: [alertname=~"KubeDaemonSet(RolloutStuck|MisScheduled|NotScheduled)|Kube(API|let)InstanceUnreachable"]
@@ -391,7 +409,9 @@ inhibit_rules:
     target_matchers: [alertname="TargetDown", job=~".*gjallarhorn-exporter(|-quorum)"]
     equal: []
   # These may be about its pods. One that begins much later has another cause.
-  - source_matchers: *node_without_pods
+  - source_matchers: &node_without_pods
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable|Drained|Evicting)|HostDiskFull"
+      - __node__!=""
     target_matchers:
       - alertname=~"Kube(PodNotReady|(Deployment|StatefulSet)ReplicasMismatch|(Deployment|DaemonSet)RolloutStuck|PdbNotEnoughHealthyPods|AggregatedAPI.*|ClientErrors|(CPU|Memory)Overcommit)"
     equal: [__start__]

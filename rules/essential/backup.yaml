@@ -782,6 +782,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: damaged repository alert cleared'
       runbook_url: /runbooks/BackupDamaged
+      subjects: '{{ range $i, $claim := query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }}{{ if $i }} {{ end }}{{ .Labels.part }}{{ end }}'
       summary: |-
         {{ $labels.target }}: {{ with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" -}}
         backup of {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }} is DAMAGED, it may not restore

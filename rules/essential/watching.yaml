@@ -299,7 +299,7 @@ groups:
       label_join(
         # The fault.
         sum by (job, instance, rule_group) (
-          increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m]) and prometheus_rule_evaluation_failures_total
+          increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[3m]) and prometheus_rule_evaluation_failures_total
         ) > 0,
         "alert_id", "/", "job", "instance", "rule_group"
       )
@@ -307,7 +307,7 @@ groups:
       or gjallarhorn:current{alertname="RulesFailing"}
       and on (job, instance, rule_group) (
         prometheus_rule_evaluation_failures_total
-        and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 8m
+        and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 2m
       )
     labels:
       alert_group: gjallarhorn-watching
@@ -495,14 +495,25 @@ groups:
     annotations:
       action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
       condition: up{job=~".*gjallarhorn-exporter.*"} == 0
-      description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+      description: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
+        {{- else if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      nodes: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }} {{ end }}{{ .Labels.host }}{{ end }}{{ end }}
       over: |-
         {{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down alert cleared{{ else -}}
         prometheus: missing exporter job alert cleared{{ end }}
       runbook_url: /runbooks/ExporterDown
       summary: |-
-        {{ if $labels.instance -}}
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 -}}
+        home: {{ len $hosts }} hosts are not responding (
+        {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
+        ). Check power and network
+        {{- else if $labels.instance -}}
         {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
@@ -518,14 +529,25 @@ groups:
     annotations:
       action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
       condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
-      description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+      description: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
+        {{- else if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      nodes: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }} {{ end }}{{ .Labels.host }}{{ end }}{{ end }}
       over: |-
         {{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down alert cleared{{ else -}}
         prometheus: missing exporter job alert cleared{{ end }}
       runbook_url: /runbooks/ExporterDown
       summary: |-
-        {{ if $labels.instance -}}
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 -}}
+        home: {{ len $hosts }} hosts are not responding (
+        {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
+        ). Check power and network
+        {{- else if $labels.instance -}}
         {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
@@ -677,7 +699,7 @@ groups:
       severity: warning
     annotations:
       action: Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`.
-      condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0
+      condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
       description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared'
@@ -1004,11 +1026,11 @@ groups:
     annotations:
       action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`.'
       condition: up{job=~".*gjallarhorn-router.*"} == 0
-      description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back.
+      description: While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct its scrape job.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: router down alert cleared'
       runbook_url: /runbooks/RouterDown
-      summary: '{{ stripPort $labels.instance }}: alert router is not responding, no alert is delivered. Start gjallarhorn-router'
+      summary: '{{ stripPort $labels.instance }}: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs'
 
   # RouterDown, from rules/source/essential/watching.yaml
   - alert: RouterDown

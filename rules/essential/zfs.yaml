@@ -748,6 +748,9 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared'
       runbook_url: /runbooks/ZfsRedundancyExhausted
+      subjects: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ range $at, $disk := query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q} and on (vdev) (zfs_vdev_damaged{%s} == 1 or zfs_vdev_state{%s,state="degraded"} == 1)` $p $below $p $p) | sortByLabel "guid" }}{{ if $at }} {{ end }}{{ .Labels.guid }}{{ end }}
       summary: |-
         {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
@@ -800,6 +803,9 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared'
       runbook_url: /runbooks/ZfsPoolDegraded
+      subjects: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ range $at, $disk := query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q} and on (vdev) (zfs_vdev_damaged{%s} == 1 or zfs_vdev_state{%s,state="degraded"} == 1)` $p $below $p $p) | sortByLabel "guid" }}{{ if $at }} {{ end }}{{ .Labels.guid }}{{ end }}
       summary: |-
         {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}

@@ -16,6 +16,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
               evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
+              subjects: ""
               summary: "photos: 1 snapshot cannot be read, the disk may be failing. Run restic check"
               over: "photos: damaged repository alert cleared"
               action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Then `restic check`."
@@ -38,6 +39,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
               evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
+              subjects: ""
               summary: "photos: repository is DAMAGED, some files cannot be restored. Run restic check"
               over: "photos: damaged repository alert cleared"
               action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Then `restic check`."
@@ -83,6 +85,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: cluster}
             exp_annotations:
               evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/cluster\ninterval 900"
+              subjects: "home/photos media/db"
               summary: "cluster: backup of home/photos and more is DAMAGED, it may not restore"
               over: "cluster: damaged repository alert cleared"
               action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Claims: home/photos media/db"

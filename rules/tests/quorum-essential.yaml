@@ -98,6 +98,7 @@ tests:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
               evidence: "fault 720 720 QuorumNoTolerance/critical/microk8s\ninterval 15"
+              subjects: "pi-2"
               nodes: "pi-2"
               summary: "microk8s: one more failure stops the cluster (pi-2 is down). Do not restart any node"
               over: "microk8s: lost HA alert cleared"
@@ -131,6 +132,7 @@ tests:
           - exp_labels: {severity: warning, cluster: microk8s}
             exp_annotations:
               evidence: "fault 720 720 VoterDown/warning/microk8s\ninterval 15"
+              subjects: "pi-2"
               nodes: "pi-2"
               summary: "microk8s: voter pi-2 is down (timeout), 2 left. Start it, do not restart any other node"
               over: "microk8s: voter down alert cleared"
@@ -351,6 +353,7 @@ tests:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
               evidence: "fault 600 600 QuorumNoTolerance/critical/microk8s\ninterval 15"
+              subjects: ""
               nodes: ""
               summary: "microk8s: one more failure stops the cluster (pi-2 cannot write). Do not restart any node"
               over: "microk8s: lost HA alert cleared"
@@ -519,6 +522,7 @@ tests:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
               evidence: "fault 600 600 QuorumNoTolerance/critical/microk8s\ninterval 15"
+              subjects: ""
               nodes: "pi-2"
               summary: "microk8s: one more failure stops the cluster. Restart MicroK8s on pi-2, no other node"
               over: "microk8s: lost HA alert cleared"

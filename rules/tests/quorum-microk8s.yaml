@@ -328,6 +328,7 @@ tests:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
               evidence: "fault 720 720 QuorumNoTolerance/critical/microk8s\ninterval 60"
+              subjects: "pi-3"
               summary: "microk8s: one more failure stops the cluster (pi-3 has damaged files). Do not restart any node"
               over: "microk8s: lost HA alert cleared"
               action: "A start does not repair pi-3: let it leave and join again, as the runbook says. Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`."

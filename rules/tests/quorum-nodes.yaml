@@ -341,6 +341,7 @@ tests:
           - exp_labels: {severity: warning, cluster: microk8s, file: cluster.crt}
             exp_annotations:
               evidence: "fault 3900 3900 CertExpiring/warning/microk8s/cluster.crt\ninterval 60"
+              subjects: "pi-1 pi-2"
               summary: "microk8s: cluster.crt on 2 nodes expires in 20 days. Renew it"
               over: "microk8s: cluster.crt, certificate expiry alert cleared"
               action: "On pi-1, pi-2: renew it as the runbook says. `microk8s refresh-certs` alone is not enough."
@@ -350,6 +351,7 @@ tests:
           - exp_labels: {severity: warning, cluster: microk8s, file: front-proxy-client.crt}
             exp_annotations:
               evidence: "fault 3900 3900 CertExpiring/warning/microk8s/front-proxy-client.crt\ninterval 60"
+              subjects: "pi-2"
               summary: "microk8s: front-proxy-client.crt on pi-2 has expired. Renew it"
               over: "microk8s: front-proxy-client.crt, certificate expiry alert cleared"
               action: "On pi-2: `sudo microk8s refresh-certs -e front-proxy-client.crt`, one node at a time."

@@ -56,6 +56,7 @@ tests:
           - exp_labels: {severity: critical, cluster: k3s}
             exp_annotations:
               evidence: "fault 1200 1200 QuorumNoTolerance/critical/k3s\ninterval 60"
+              subjects: "pi-2"
               summary: "k3s: one more failure stops the cluster (pi-2 is down). Do not restart any node"
               over: "k3s: lost HA alert cleared"
               action: "Bring back the node that is named: start its etcd, or read its log. Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`."
@@ -69,6 +70,7 @@ tests:
           - exp_labels: {severity: warning, cluster: k3s}
             exp_annotations:
               evidence: "fault 1200 1200 VoterDown/warning/k3s\ninterval 60"
+              subjects: "pi-2"
               summary: "k3s: voter pi-2 is down, 2 left. Start it, do not restart any other node"
               over: "k3s: voter down alert cleared"
               action: "On that node: start etcd, or switch it on. Do not restart any other node until it is back."

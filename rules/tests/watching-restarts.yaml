@@ -32,9 +32,9 @@ tests:
         values: 61x40
       - series: gjallarhorn_router_oldest_undelivered_seconds{job="gjallarhorn-router",instance="pi-2",target="discord"}
         values: 121x40
-      # One failed evaluation in ten minutes.
+      # Each evaluation fails.
       - series: prometheus_rule_evaluation_failures_total{job="prometheus",instance="pi-1",rule_group="w.yaml;gjallarhorn-zfs"}
-        values: 0x3 1x40
+        values: 0x3 1+1x40
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertname!~"ExporterDown|RouterDown|Watchdog",alertstate="firing"})
         eval_time: 8m

@@ -18,11 +18,12 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-router, instance: pi-2}
             exp_annotations:
               evidence: "fault 360 360 RouterDown/critical/gjallarhorn-router/pi-2\ninterval 15"
-              summary: "pi-2: alert router is not responding, no alert is delivered. Start gjallarhorn-router"
+              summary: "pi-2: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs"
               over: "pi-2: router down alert cleared"
               action: "On pi-2: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`."
               description: >-
-                Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back.
+                While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct
+                its scrape job.
               condition: 'up{job=~".*gjallarhorn-router.*"} == 0'
               runbook_url: /runbooks/RouterDown
       - {alertname: RouterDown, eval_time: 8m, exp_alerts: []}

@@ -22,6 +22,7 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin}
             exp_annotations:
               evidence: "fault 660 660 ExporterDown/critical/gjallarhorn-exporter/odin\ninterval 15"
+              nodes: ""
               summary: "odin: exporter is not responding, this host is not monitored. Check power and network"
               over: "odin: exporter down alert cleared"
               action: >-
@@ -45,6 +46,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               evidence: "fault 600 600 ExporterDown/warning//\ninterval 15"
+              nodes: ""
               summary: "prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml"
               over: "prometheus: missing exporter job alert cleared"
               action: "Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`."
@@ -307,8 +309,21 @@ tests:
               action: "Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`."
               description: >-
                 Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
-              condition: 'increase(prometheus_rule_evaluation_failures_total[10m]) > 0'
+              condition: 'increase(prometheus_rule_evaluation_failures_total[3m]) > 0'
               runbook_url: /runbooks/RulesFailing
+
+  - name: a failure that is over does not ring later
+    interval: 15s
+    input_series:
+      - series: prometheus_rule_evaluation_failures_total{job="prometheus",instance="pi-1:9090",rule_group="/etc/prometheus/w.yaml;gjallarhorn-watching"}
+        values: 0x3 1+1x5 6x60
+      # While its disk was full, Prometheus stored nothing for three minutes.
+      - series: prometheus_rule_evaluation_failures_total{job="prometheus",instance="pi-2:9090",rule_group="/etc/prometheus/w.yaml;gjallarhorn-watching"}
+        values: 0x3 _x12 12x60
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="RulesFailing",alertstate="firing"}[15m])
+        eval_time: 15m
+        exp_samples: []
 
   - name: the heartbeat is always on
     interval: 15s

@@ -35,6 +35,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 180 180 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank lost a disk (bay 3, serial …K7PZ), can lose 1 more. Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
@@ -47,6 +48,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 420 420 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank lost 2 disks, can lose 0 more. Replace bay 3, serial …K7PZ first"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
@@ -59,6 +61,7 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: raidz2-0}
             exp_annotations:
               evidence: "fault 420 420 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 3, serial …K7PZ now"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
@@ -71,6 +74,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 720 720 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank lost a disk (bay 5, serial …9XQ2), can lose 1 more. Bring it online"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Run `zpool online tank 4410963287752019356`. If the disk (bay 5, serial …9XQ2) is broken: `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk."
@@ -120,6 +124,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 180 180 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank lost a disk (bay 3, serial …K7PZ), can lose 0 more. Spare is resilvering, 3 h left"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Let the resilver finish, and pull no disk until then. Its progress: `zpool status tank`."
@@ -132,6 +137,7 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-0}
             exp_annotations:
               evidence: "fault 420 420 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Resilvering, 3 h left"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Let the resilver finish, and pull no disk until then. Its progress: `zpool status tank`."
@@ -141,6 +147,7 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-1}
             exp_annotations:
               evidence: "fault 420 420 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-1\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 5, serial …9XQ2 now"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
@@ -153,6 +160,7 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-1}
             exp_annotations:
               evidence: "fault 720 720 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-1\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 5, serial …9XQ2 now"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
@@ -165,6 +173,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 720 720 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank lost 2 disks, can lose 0 more. Replace bay 5, serial …9XQ2 first"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
@@ -253,6 +262,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 180 180 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank has a disk with 35 errors (bay 3, serial …K7PZ), can lose 1 more. Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 9184716305528843071`."

@@ -66,6 +66,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 660 660 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank uses a failed disk (bay 3, serial …K7PZ). Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: Replace the disk.

@@ -101,6 +101,7 @@ tests:
           - exp_labels: {severity: warning, job: e, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/e/odin/tank\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank DEGRADED. Replace no disk yet, check controller and cables"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: As the exporter says.
@@ -115,6 +116,7 @@ tests:
           - exp_labels: {severity: critical, job: e, instance: odin, pool: tank, vdev: raidz2-0}
             exp_annotations:
               evidence: "fault 300 300 ZfsRedundancyExhausted/critical/e/odin/tank/raidz2-0\ninterval 60"
+              subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace no disk yet, check controller and cables"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: As the exporter says.

@@ -29,6 +29,7 @@ tests:
           - exp_labels: &degraded {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 90 90 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               summary: "odin: pool tank lost a disk, can lose 1 more. See zpool status tank"
               <<: &words
                 over: "odin: pool tank, DEGRADED alert cleared"
@@ -42,6 +43,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost 2 disks, can lose 0 more. See zpool status tank"
       - alertname: ZfsRedundancyExhausted
@@ -50,6 +52,7 @@ tests:
           - exp_labels: &exhausted {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: raidz2-0}
             exp_annotations:
               evidence: "fault 195 195 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 15"
+              subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
               <<: &last
                 over: "odin: pool tank, lost redundancy alert cleared"
@@ -86,6 +89,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 15 15 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost a disk, can lose 1 more. Spare is resilvering"
       - alertname: ZfsPoolDegraded
@@ -94,6 +98,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 120 120 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost a disk, can lose 1 more. Spare is resilvering, 3 h left"
       - alertname: ZfsPoolDegraded
@@ -102,6 +107,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 600 600 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost a disk, can lose 1 more. Resilvering"
       - alertname: ZfsPoolDegraded
@@ -110,6 +116,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 900 900 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost a disk, can lose 1 more. A spare has taken over"
       - alertname: ZfsRedundancyExhausted
@@ -118,6 +125,7 @@ tests:
           - exp_labels: *exhausted
             exp_annotations:
               evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 15"
+              subjects: ""
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Resilvering, 3 h left"
 
@@ -139,6 +147,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 150 150 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank DEGRADED. See zpool status tank"
       - alertname: ZfsPoolDegraded
@@ -147,6 +156,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost a disk, can lose 1 more. See zpool status tank"
 
@@ -168,6 +178,7 @@ tests:
           - exp_labels: &mirror {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-0}
             exp_annotations:
               evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
+              subjects: ""
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
       - alertname: ZfsRedundancyExhausted
@@ -176,6 +187,7 @@ tests:
           - exp_labels: *mirror
             exp_annotations:
               evidence: "fault 240 240 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
+              subjects: ""
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
       - alertname: ZfsPoolDegraded
@@ -184,6 +196,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 60 60 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost a disk. See zpool status tank"
       - alertname: ZfsPoolDegraded
@@ -192,6 +205,7 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank DEGRADED. See zpool status tank"
 
@@ -260,6 +274,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: 'a b"} or up{x="', state: degraded}
             exp_annotations:
               evidence: "fault 30 30 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/a b\"} or up{x=\"\ninterval 15"
+              subjects: ""
               summary: 'odin: pool a b"} or up{x=" DEGRADED. See zpool status ''a b"} or up{x="'''
               over: 'odin: pool a b"} or up{x=", DEGRADED alert cleared'
               action: >-
@@ -289,6 +304,7 @@ tests:
           - exp_labels: *mirror
             exp_annotations:
               evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
+              subjects: ""
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 2 h left"
       - alertname: ZfsRedundancyExhausted
@@ -297,6 +313,7 @@ tests:
           - exp_labels: *mirror
             exp_annotations:
               evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
+              subjects: ""
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 99 min left"
       - alertname: ZfsRedundancyExhausted
@@ -305,6 +322,7 @@ tests:
           - exp_labels: *mirror
             exp_annotations:
               evidence: "fault 300 300 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
+              subjects: ""
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 1 min left"
 
@@ -326,5 +344,6 @@ tests:
           - exp_labels: *degraded
             exp_annotations:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
+              subjects: ""
               <<: *words
               summary: "odin: pool tank lost a log device, can lose 2 more. See zpool status tank"

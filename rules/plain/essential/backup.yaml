@@ -180,6 +180,7 @@ groups:
       description: Where some files are damaged, others may be. New backups can depend on them too.
       over: '{{ $labels.target }}: damaged repository alert cleared'
       runbook_url: /runbooks/BackupDamaged
+      subjects: '{{ range $i, $claim := query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }}{{ if $i }} {{ end }}{{ .Labels.part }}{{ end }}'
       summary: |-
         {{ $labels.target }}: {{ with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" -}}
         backup of {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }} is DAMAGED, it may not restore

@@ -18,13 +18,24 @@ groups:
       severity: critical
     annotations:
       action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
-      description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+      description: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
+        {{- else if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
+      nodes: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }} {{ end }}{{ .Labels.host }}{{ end }}{{ end }}
       over: |-
         {{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down alert cleared{{ else -}}
         prometheus: missing exporter job alert cleared{{ end }}
       runbook_url: /runbooks/ExporterDown
       summary: |-
-        {{ if $labels.instance -}}
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 -}}
+        home: {{ len $hosts }} hosts are not responding (
+        {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
+        ). Check power and network
+        {{- else if $labels.instance -}}
         {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
@@ -49,13 +60,24 @@ groups:
       severity: warning
     annotations:
       action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
-      description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+      description: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
+        {{- else if $labels.instance }}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
+      nodes: |-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }} {{ end }}{{ .Labels.host }}{{ end }}{{ end }}
       over: |-
         {{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down alert cleared{{ else -}}
         prometheus: missing exporter job alert cleared{{ end }}
       runbook_url: /runbooks/ExporterDown
       summary: |-
-        {{ if $labels.instance -}}
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+        {{ if gt (len $hosts) 1 -}}
+        home: {{ len $hosts }} hosts are not responding (
+        {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
+        ). Check power and network
+        {{- else if $labels.instance -}}
         {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
@@ -220,7 +242,7 @@ groups:
   - alert: RulesFailing
     expr: |-
       sum by (job, instance, rule_group) (
-        increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m]) and prometheus_rule_evaluation_failures_total
+        increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[3m]) and prometheus_rule_evaluation_failures_total
       ) > 0
     for: 5m
     labels:
@@ -254,10 +276,10 @@ groups:
       severity: critical
     annotations:
       action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`.'
-      description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back.
+      description: While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct its scrape job.
       over: '{{ stripPort $labels.instance }}: router down alert cleared'
       runbook_url: /runbooks/RouterDown
-      summary: '{{ stripPort $labels.instance }}: alert router is not responding, no alert is delivered. Start gjallarhorn-router'
+      summary: '{{ stripPort $labels.instance }}: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs'
 
   # RouterDown, from rules/source/essential/watching.yaml
   - alert: RouterDown

@@ -360,6 +360,8 @@ groups:
           description: >-
             Where some files are damaged, others may be. New backups can depend on them too.
           runbook_url: /runbooks/BackupDamaged
+          subjects: >-
+            {{ range $i, $claim := ${damaged_claims} }}{{ if $i }} {{ end }}{{ .Labels.part }}{{ end }}
 
       - alert: BackupNotReadBack
         # A limit that is reached each evening is over at midnight.

@@ -47,6 +47,9 @@ groups:
       # In a text: the nodes on which the certificate of the alert ends soon.
       expiring: >-
         query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + ${days} * 86400` $labels.cluster $labels.file)
+      # The voters that have been down for nearly the usual wait. Another one rings, also while the alert fires, but not for its reboot.
+      long_down: >-
+        {{ range $i, $voter := query (printf `max by (node) (max_over_time(quorum_peer_up{cluster=%q}[9m])) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ .Labels.node }}{{ end }}
       # In a text: the number of workers. One that is switched off still counts.
       workers: count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))
       # In a text: what a sample of quorum_member_down_cause says about its node.
@@ -245,6 +248,7 @@ groups:
           description: >-
             Just enough voters are left for a quorum.{{ if not (${etcd}) }} `microk8s status` still says "high-availability: yes".{{ end }}
           runbook_url: /runbooks/QuorumNoTolerance
+          subjects: ${long_down}
           nodes: >-
             {{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}
 
@@ -348,6 +352,7 @@ groups:
             A voter of the cluster's datastore is not responding.
             {{- if not (${etcd}) }} If there is a standby, it takes over within half a minute.{{ end }}
           runbook_url: /runbooks/VoterDown
+          subjects: ${long_down}
           nodes: >-
             {{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}
 
@@ -420,6 +425,8 @@ groups:
             {{- else if eq $labels.file "front-proxy-client.crt" }}Without it, `kubectl top` and other extensions of the API fail.
             {{- else }}Without it, parts of Kubernetes reject each other.{{ end }}
           runbook_url: /runbooks/CertExpiring
+          subjects: >-
+            {{ range $i, $node := ${expiring} | sortByLabel "instance" }}{{ if $i }} {{ end }}{{ .Labels.instance }}{{ end }}
 
       - alert: VoterLagging
         # It answers on the network as if nothing were wrong; only its disk shows it. The value is the number of log entries it

@@ -16,6 +16,13 @@ groups:
       exporters: up{job=~".*gjallarhorn-exporter.*"}
       # The chart's pods for the quorum and for backups, on a host whose own exporter is down too. One host is one alert.
       second_exporters: (up{job=~".*gjallarhorn-exporter-(quorum|backup)"} and on (instance) up{job=~".*gjallarhorn-exporter"} == 0)
+      # For each host that is down, a time that differs between two hosts as the starts of their faults do.
+      down_for: gjallarhorn:alert:lasted
+      # The chart's pod for backups is named by its cluster.
+      of_hosts: alertname="ExporterDown",job!="gjallarhorn-exporter-backup"
+      # In a text: sets $hosts to the hosts that went away within two minutes of this one, with this one.
+      together: >-
+        {{ $hosts := query (printf `group by (host) (label_replace(abs(${down_for}{${of_hosts},instance!=""} - scalar(max(${down_for}{${of_hosts},instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
       had_zfs: last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
       # The target answers, and no exporter of its host knows of this role.
       answers_without_role: |-
@@ -40,6 +47,7 @@ groups:
       id: >-
         {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
     plain_terms:
+      down_for: ALERTS_FOR_STATE
       # A setting may give the critical rule another severity.
       is_critical: (ALERTS{alertname="ExporterDown",severity="critical",default_severity=""} or ALERTS{alertname="ExporterDown",default_severity="critical"})
     rules:
@@ -65,7 +73,12 @@ groups:
           severity: critical
         annotations: &exporter_down
           summary: >-
-            {{ if $labels.instance -}}
+            ${together}
+            {{ if gt (len $hosts) 1 -}}
+            home: {{ len $hosts }} hosts are not responding (
+            {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
+            ). Check power and network
+            {{- else if $labels.instance -}}
             {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
             {{- else -}}
             prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
@@ -78,9 +91,15 @@ groups:
             `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must
             contain `gjallarhorn-exporter`.{{ end }}
           description: >-
-            {{ if $labels.instance }}Prometheus has had no answer for ${for}. The host is down or cut off, or its exporter has
+            ${together}
+            {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not
+            monitored. Look at what they share: the power, or the switch.
+            {{- else if $labels.instance }}Prometheus has had no answer for ${for}. The host is down or cut off, or its exporter has
             stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
           runbook_url: /runbooks/ExporterDown
+          nodes: >-
+            ${together}
+            {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }} {{ end }}{{ .Labels.host }}{{ end }}{{ end }}
 
       - alert: ExporterDown
         # A voter that is down has VoterDown, or an alert that explains that. The last part: no exporter is scraped at all, which no
@@ -365,17 +384,18 @@ groups:
           runbook_url: /runbooks/SeriesLeftOut
 
       - alert: RulesFailing
-        # Needs Prometheus to scrape itself. A rule that cannot be evaluated never fires.
+        # Needs Prometheus to scrape itself. A rule that cannot be evaluated never fires. The window is shorter than the wait, so that a
+        # failure that is over does not ring later.
         for: 5m
         expr: |-
           sum by (job, instance, rule_group) (
-            increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m]) and prometheus_rule_evaluation_failures_total
+            increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[3m]) and prometheus_rule_evaluation_failures_total
           ) > 0
-        condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0
+        condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
         identity: [job, instance, rule_group]
         healthy: |-
           prometheus_rule_evaluation_failures_total
-          and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 8m
+          and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 2m
         removed: |-
           on (job, instance) prometheus_rule_evaluation_failures_total
           unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total
@@ -446,14 +466,15 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: alert router is not responding, no alert is delivered. Start gjallarhorn-router
+            {{ stripPort $labels.instance }}: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs
           over: >-
             {{ stripPort $labels.instance }}: router down alert cleared
           action: >-
             On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then
             `journalctl -u gjallarhorn-router -n 50`.
           description: >-
-            Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back.
+            While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct its
+            scrape job.
           runbook_url: /runbooks/RouterDown
 
       - alert: RouterDown

@@ -86,6 +86,10 @@ groups:
         {{- end }}
         {{- else }}See which disk failed and why: `zpool status {{ $pool }}`. Replace it: `zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
         {{- end }}
+      # The guids of the disks that have failed and whose `vdev` matches $below. Another one rings, also while the alert fires.
+      failed: >-
+        ${here}
+        {{ range $at, $disk := query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q} and on (vdev) (zfs_vdev_damaged{%s} == 1 or zfs_vdev_state{%s,state="degraded"} == 1)` $p $below $p $p) | sortByLabel "guid" }}{{ if $at }} {{ end }}{{ .Labels.guid }}{{ end }}
       # What else is known of the disk that is the dot.
       facts: >-
         {{ with .Labels.model }}{{ . }}, {{ end -}}
@@ -339,6 +343,8 @@ groups:
             One vdev of {{ $labels.pool }} has no redundancy left. If another of its disks fails, the whole pool is lost.
             ${repair_list}
           runbook_url: /runbooks/ZfsRedundancyExhausted
+          subjects: >-
+            {{ $below := print $labels.vdev "/.*" }}${failed}
 
       - alert: ZfsPoolDegraded
         # The state is read at each scrape, the number of disks that may still fail comes with the next report. Alertmanager
@@ -399,6 +405,8 @@ groups:
             {{- if ${uses_failed} }} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{ end }}
             ${repair_list}
           runbook_url: /runbooks/ZfsPoolDegraded
+          subjects: >-
+            {{ $below := ".*" }}${failed}
 
       - alert: ZfsDataErrors
         # The kernel counts damaged blocks, several to a file; only root may list the files.

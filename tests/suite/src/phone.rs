@@ -12,8 +12,8 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    DeliveryId, Engine, Labels, Limits, Next, Outcome, Scrape, Severity, TargetName, Timestamp,
-    Zone,
+    DeliveryId, Engine, Labels, Limits, Next, Outcome, Reaction, ReactionChange, Scrape, Severity,
+    TargetName, Timestamp, Webhook, Zone,
 };
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_router::config::{Config, policy};
@@ -27,6 +27,7 @@ use crate::webhook::{Alert, body};
 
 /// A midnight, in seconds since 1970.
 const MIDNIGHT: u64 = 1_796_083_200;
+const SENDER: &str = "alertmanager";
 /// The step of the simulation.
 const TICK: u64 = 5;
 
@@ -160,6 +161,53 @@ impl Phone {
         }
     }
 
+    /// From now on the router reads reactions.
+    pub fn read_reactions(&mut self) {
+        let targets = vec![TargetName("phone".to_owned())];
+        self.engine
+            .apply_event(self.at(self.now), &Event::ReadsReactions { targets });
+    }
+
+    /// A person puts a 🔕 on the last message that rang.
+    ///
+    /// # Errors
+    /// When that takes no reaction.
+    pub fn mute_last(&mut self) -> Result<()> {
+        let last = self.messages.iter().rposition(|message| message.rings);
+        let id = (last.context("nothing rang")? + 1).to_string();
+        let open = self
+            .engine
+            .open_messages(&TargetName("phone".to_owned()), 100);
+        let message = open.iter().find(|message| message.id == id);
+        let new = message
+            .context("the message takes no reaction")?
+            .new_reaction(Reaction::Silence, None);
+        let change = ReactionChange::Added(new, Vec::new());
+        self.engine
+            .apply_event(self.at(self.now), &Event::Reacted { change });
+        Ok(())
+    }
+
+    /// The router asks Alertmanager's API, and takes the groups that have a new subject.
+    ///
+    /// # Errors
+    /// When the engine refuses a webhook.
+    pub fn compare(&mut self) -> Result<()> {
+        let groups = self.groups.values();
+        let bodies = groups.map(|group| body(&Vec::from_iter(group.alerts.values().cloned())));
+        for body in Vec::from_iter(bodies) {
+            let webhook = gjallarhorn_engine::parse(&body, &Limits::default())?;
+            if !self
+                .engine
+                .with_new_subjects(SENDER, &webhook.alerts)
+                .is_empty()
+            {
+                self.receive(webhook);
+            }
+        }
+        Ok(())
+    }
+
     /// From now on the router asks Prometheus before it believes an end. These are the answers
     /// about the alerts that wait for one now.
     pub fn answer(&mut self, answer: impl Fn(&Labels) -> Scrape) {
@@ -262,8 +310,18 @@ impl Phone {
         annotations
     }
 
+    fn receive(&mut self, webhook: Webhook) {
+        self.webhooks += 1;
+        let event = Event::Received {
+            source: SENDER.to_owned(),
+            delivery: DeliveryId(self.webhooks.to_string()),
+            webhook: Box::new(webhook),
+        };
+        self.engine.apply_event(self.at(self.now), &event);
+    }
+
     fn flush(&mut self) -> Result<()> {
-        let now = self.at(self.now);
+        let mut due = Vec::new();
         for (key, group) in self
             .groups
             .iter_mut()
@@ -274,22 +332,13 @@ impl Phone {
                 "Watchdog" => self.route.watchdog_repeat,
                 _ => self.route.repeat,
             };
-            if let Some(alerts) = group.flush(self.now, repeat) {
-                let webhook = Box::new(gjallarhorn_engine::parse(
-                    &body(&alerts),
-                    &Limits::default(),
-                )?);
-                self.webhooks += 1;
-                let delivery = DeliveryId(self.webhooks.to_string());
-                self.engine.apply_event(
-                    now,
-                    &Event::Received {
-                        source: "alertmanager".to_owned(),
-                        delivery,
-                        webhook,
-                    },
-                );
-            }
+            due.extend(group.flush(self.now, repeat));
+        }
+        for alerts in due {
+            self.receive(gjallarhorn_engine::parse(
+                &body(&alerts),
+                &Limits::default(),
+            )?);
         }
         self.groups.retain(|_, group| !group.alerts.is_empty());
         Ok(())

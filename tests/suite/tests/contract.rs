@@ -2,6 +2,7 @@
 //! notifications.
 
 mod commands;
+mod subjects;
 mod waits;
 
 use std::collections::BTreeSet;

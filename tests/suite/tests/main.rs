@@ -6,6 +6,7 @@
 mod actions;
 mod alert_page;
 mod alert_settings;
+mod another_subject;
 mod backup;
 mod bad_input;
 mod chain;

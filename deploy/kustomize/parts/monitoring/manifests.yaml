@@ -713,7 +713,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)>0,"alert_id","/","job","instance","rule_group")or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 8m)
+          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[3m])and prometheus_rule_evaluation_failures_total)>0,"alert_id","/","job","instance","rule_group")or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 2m)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RulesFailing
@@ -1612,6 +1612,9 @@ spec:
             $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
           over: '{{$labels.cluster}}: lost HA alert cleared'
           runbook_url: /runbooks/QuorumNoTolerance
+          subjects: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
           summary: |-
             {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if
             $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
@@ -1686,6 +1689,9 @@ spec:
             $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
           over: '{{$labels.cluster}}: voter down alert cleared'
           runbook_url: /runbooks/VoterDown
+          subjects: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
           summary: |-
             {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: voter{{with
             $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
@@ -1731,6 +1737,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
           runbook_url: /runbooks/CertExpiring
+          subjects: |-
+            {{range
+            $i, $node:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}{{if $i}} {{end}}{{.Labels.instance}}{{end}}
           summary: |-
             {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)}}{{$labels.cluster}}: {{$labels.file}}{{with
             $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
@@ -1791,18 +1800,21 @@ spec:
             {{if
             $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
           condition: up{job=~".*gjallarhorn-exporter.*"} == 0
-          description: '{{if $labels.instance}}Prometheus has had no answer for 10 min.
-            The host is down or cut off, or its exporter has stopped.{{else}}No alert about
-            pools, boards or the cluster can fire.{{end}}'
+          description: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}}, {{end}}{{.Labels.host}}{{end}} went away together, and are not monitored. Look at what they share: the power, or the switch.{{else if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          nodes: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{.Labels.host}}{{end}}{{end}}
           over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
             cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
           runbook_url: /runbooks/ExporterDown
-          summary: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter is not
-            responding, this host is not monitored. Check power and network{{else}}prometheus:
-            no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}'
+          summary: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check power and network{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -1815,18 +1827,21 @@ spec:
             {{if
             $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
           condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
-          description: '{{if $labels.instance}}Prometheus has had no answer for 10 min.
-            The host is down or cut off, or its exporter has stopped.{{else}}No alert about
-            pools, boards or the cluster can fire.{{end}}'
+          description: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}}, {{end}}{{.Labels.host}}{{end}} went away together, and are not monitored. Look at what they share: the power, or the switch.{{else if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          nodes: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{.Labels.host}}{{end}}{{end}}
           over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
             cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
           runbook_url: /runbooks/ExporterDown
-          summary: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter is not
-            responding, this host is not monitored. Check power and network{{else}}prometheus:
-            no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}'
+          summary: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check power and network{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -2015,7 +2030,7 @@ spec:
           action: Find the error on the rules page of Prometheus, or with `kubectl -n $(kubectl
             get prometheus -A -o jsonpath='{.items[0].metadata.namespace}') logs -l app.kubernetes.io/name=prometheus
             --tail 200`.
-          condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0
+          condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
           description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often
             because two jobs scrape the same host.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})`
@@ -2055,15 +2070,15 @@ spec:
           action: 'On {{stripPort $labels.instance}}: `kubectl -n gjallarhorn get pods -o
             wide`, then `sudo tail /var/log/containers/gjallarhorn-router-* -n 50`.'
           condition: up{job=~".*gjallarhorn-router.*"} == 0
-          description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified
-            until the router is back.
+          description: While the router is down, Alertmanager keeps retrying, and nobody
+            is notified. If the router itself has sent this, correct its scrape job.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: router down alert cleared'
           runbook_url: /runbooks/RouterDown
-          summary: '{{stripPort $labels.instance}}: alert router is not responding, no alert
-            is delivered. Start gjallarhorn-router'
+          summary: '{{stripPort $labels.instance}}: Prometheus cannot reach the alert router,
+            alerts may be missing. Check that it runs'
         expr: |
           gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -2881,6 +2896,8 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: damaged repository alert cleared'
           runbook_url: /runbooks/BackupDamaged
+          subjects: '{{range $i, $claim:=query (printf `backup_part_damaged{instance=%q,target=%q}`
+            $labels.instance $labels.target)|sortByLabel "part"}}{{if $i}} {{end}}{{.Labels.part}}{{end}}'
           summary: |-
             {{$labels.target}}: {{with
             query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}}backup of {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
@@ -3657,6 +3674,9 @@ spec:
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, lost redundancy
             alert cleared'
           runbook_url: /runbooks/ZfsRedundancyExhausted
+          subjects: |-
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{range
+            $at, $disk:=query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q}and on(vdev)(zfs_vdev_damaged{%s}==1 or zfs_vdev_state{%s,state="degraded"}==1)` $p $below $p $p)|sortByLabel "guid"}}{{if $at}} {{end}}{{.Labels.guid}}{{end}}
           summary: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
             $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
@@ -3679,6 +3699,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, DEGRADED alert cleared'
           runbook_url: /runbooks/ZfsPoolDegraded
+          subjects: |-
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{range
+            $at, $disk:=query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q}and on(vdev)(zfs_vdev_damaged{%s}==1 or zfs_vdev_state{%s,state="degraded"}==1)` $p $below $p $p)|sortByLabel "guid"}}{{if $at}} {{end}}{{.Labels.guid}}{{end}}
           summary: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
             $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
