@@ -33,9 +33,7 @@ defaultRules:
     KubeNodeUnreachable: true
     KubeletInstanceUnreachable: true
     # Gjallarhorn's rules in the cluster report the same.
-    AlertmanagerClusterFailedToSendAlerts: true
     AlertmanagerFailedReload: true
-    AlertmanagerFailedToSendAlerts: true
     KubeNodePressure: true
     KubeletDown: true
     PrometheusBadConfig: true

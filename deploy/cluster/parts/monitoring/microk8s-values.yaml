@@ -22,6 +22,9 @@ defaultRules:
     KubeVersionMismatch: true
     # It goes on for 15 minutes after the repair. On MicroK8s, ApiServerDown and NodeNotReady report a node that keeps crashing.
     KubeNodeReadinessFlapping: true
+    # They can only arrive once the router is back. RouterDown and AlertmanagerNotSending report the same.
+    AlertmanagerClusterFailedToSendAlerts: true
+    AlertmanagerFailedToSendAlerts: true
 
 # These drop series that no rule or dashboard of the stack or of Gjallarhorn reads. If yours read more, add it to a list with `keep`.
 # Each list replaces the chart's own. cAdvisor keeps the chart's list, which differs between versions.
@@ -86,12 +89,15 @@ alertmanager:
       routes:
         # The router notices when the Watchdog stops.
         - {matchers: ['alertname="Watchdog"'], repeat_interval: 1m}
-        - {matchers: ['alertname="RouterDown"'], routes: [{receiver: without-router, continue: true}, {receiver: gjallarhorn}]}
+        - {matchers: ['alertname="RouterDown"'], receiver: without-router}
     receivers:
       - name: without-router
         slack_configs:
           - api_url_file: /etc/alertmanager/secrets/router-down/url
-            title: '🔴 Prometheus does not see the alert router, alerts may be missing. Look at its pod'
+            send_resolved: true
+            # Discord shows only this name on a lock screen.
+            username: '{{ if eq .Status "firing" }}🔴 Alert router does not answer, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
+            title: '{{ if eq .Status "firing" }}🔴 Prometheus does not see the alert router. Look at its pod{{ else }}⚪ Router down alert has ended{{ end }}'
             title_link: ''
             text: '`kubectl get pods -A -o wide -l app.kubernetes.io/component=router`'
       - name: gjallarhorn

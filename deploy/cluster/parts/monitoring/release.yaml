@@ -86,9 +86,7 @@ spec:
         KubeletInstanceUnreachable: true
         TargetDown: true
         # It has these too.
-        AlertmanagerClusterFailedToSendAlerts: true
         AlertmanagerFailedReload: true
-        AlertmanagerFailedToSendAlerts: true
         KubeNodePressure: true
         KubeletDown: true
         PrometheusBadConfig: true
@@ -111,7 +109,10 @@ spec:
           - name: without-router
             slack_configs:
               - api_url_file: /etc/alertmanager/secrets/router-down/url
-                title: '🔴 Prometheus does not see the alert router, alerts may be missing. Look at its pod'
+                send_resolved: true
+                # Discord shows only this name on a lock screen.
+                username: '{{ if eq .Status "firing" }}🔴 Alert router does not answer, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
+                title: '{{ if eq .Status "firing" }}🔴 Prometheus does not see the alert router. Look at its pod{{ else }}⚪ Router down alert has ended{{ end }}'
                 title_link: ''
                 text: '`kubectl get pods -A -o wide -l app.kubernetes.io/component=router`'
           - name: gjallarhorn

@@ -134,9 +134,11 @@ fn create_from_slack(
         .map(|one| json!({"title": one["title"], "description": one["text"]}))
         .collect();
     let content = slack["text"].as_str().unwrap_or_default();
-    let body = json!({"content": content, "embeds": embeds})
-        .to_string()
-        .into_bytes();
+    let mut body = json!({"content": content, "embeds": embeds});
+    if let Some(name) = slack["username"].as_str() {
+        body["username"] = name.into();
+    }
+    let body = body.to_string().into_bytes();
     let answer = create(
         state,
         now,

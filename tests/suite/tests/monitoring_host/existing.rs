@@ -234,7 +234,7 @@ fn each_shape(suite: &str) -> Result<()> {
         let receivers = if has_default {
             "default,gjallarhorn"
         } else {
-            "without-router,gjallarhorn"
+            "without-router"
         };
         ensure!(
             shape.routed("alertname=RouterDown severity=critical rules=gjallarhorn")? == receivers

@@ -124,6 +124,11 @@ fn astray(route: &Route, own: &Own<'_>, alerts: &Alerts) -> Vec<Finding> {
             route.fate(alert, &own.likely),
             route.fate(alert, &own.proven),
         );
+        // Alertmanager itself tells the person that the router is down.
+        let is_direct = |route: &&Route| route.receiver.ends_with("without-router");
+        if name == "RouterDown" && likely.others.iter().any(is_direct) {
+            continue;
+        }
         let others = receivers(likely.others.iter().copied());
         let why = if likely.arrivals.is_empty() {
             (

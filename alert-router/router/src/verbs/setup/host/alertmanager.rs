@@ -20,6 +20,8 @@ const RECEIVER: &str = "gjallarhorn";
 const GROUPING: &str = "group_by: [alertname, instance, cluster]\ngroup_wait: 10s\ngroup_interval: 1m\nrepeat_interval: 4h";
 /// The alerts that the router cannot be relied on to deliver.
 const ABOUT_ROUTER: &str = "matchers: ['alertname=~\"RouterDown|AlertmanagerNotSending\"']";
+/// The one that Alertmanager sends by itself.
+const ROUTER_DOWN: &str = "matchers: ['alertname=\"RouterDown\"', 'severity=\"critical\"']";
 
 /// The comment of the route that only Debian's unchanged example gets. Records have it.
 pub(super) const REPLACES_EXAMPLE: &str = "all other alerts, instead of mails to example.org";
@@ -187,18 +189,26 @@ impl<'a> Configuration<'a> {
     /// Returns the copies of their secrets.
     pub(super) fn report_router(&mut self, direct: &Direct, record: &Record) -> Result<Vec<File>> {
         let name = router_down::RECEIVER;
-        let route = format!(
-            "matchers: ['alertname=\"RouterDown\"', 'severity=\"critical\"']\nreceiver: {RECEIVER}\n{GROUPING}\nroutes:\n  \
+        let route = format!("{ROUTER_DOWN}\nreceiver: {name}\n{GROUPING}");
+        // The route of 0.4.0 sent the alert to the router too.
+        let old_route = format!(
+            "{ROUTER_DOWN}\nreceiver: {RECEIVER}\n{GROUPING}\nroutes:\n  \
              - {{receiver: {name}, continue: true}}\n  - {{receiver: {RECEIVER}}}"
         );
         let why = "the router cannot report that it is down";
         let change = |action, list: &str, item: &str| Edit::new(action, list, item, why);
         let add = |receiver: &str| change(Action::Append, "receivers", receiver).known_by("name");
+        let add_route = || change(Action::Prepend, "route.routes", &route).known_by("matchers");
+        let old_tree = yaml::tree(&old_route)?;
+        if record.has_added(&old_tree) && items(&self.tree["route"]["routes"]).contains(&old_tree) {
+            self.file
+                .edit(change(Action::Remove, "route.routes", &old_route))?;
+            self.file.edit(add_route())?;
+        }
         match (self.receiver(name).cloned(), direct.receiver()) {
             (None, Some(new)) if !self.reports_router() => {
                 self.file.edit(add(&new))?;
-                self.file
-                    .edit(change(Action::Prepend, "route.routes", &route).known_by("matchers"))?;
+                self.file.edit(add_route())?;
             }
             // One that a person has edited stays.
             (Some(old), new)

@@ -23,9 +23,13 @@ pub(super) const RECEIVER: &str = "without-router";
 /// The copies of the secrets, beside Alertmanager's configuration.
 const URL_FILE: &str = "gjallarhorn-webhook-url";
 const PASSWORD_FILE: &str = "gjallarhorn-mail-password";
-/// Templates of Alertmanager.
-const LINE: &str = "🔴 {{ (index .Alerts 0).Annotations.summary }}";
-const ACTION: &str = "{{ (index .Alerts 0).Annotations.action }}";
+/// Templates of Alertmanager. It also resolves an alert that has expired, so the end has no ✅.
+const LINE: &str = r#"{{ if eq .Status "firing" }}🔴 {{ (index .Alerts 0).Annotations.summary }}{{ else }}⚪ {{ (index .Alerts 0).Annotations.over }}{{ end }}"#;
+/// Of a message without text, Discord shows only this name on a lock screen. It has no host,
+/// because Discord refuses names with certain words.
+const SENDER: &str = r#"{{ if eq .Status "firing" }}🔴 Alert router does not answer, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}"#;
+const ACTION: &str =
+    r#"{{ if eq .Status "firing" }}{{ (index .Alerts 0).Annotations.action }}{{ end }}"#;
 
 /// What Alertmanager needs to reach the targets.
 #[derive(Debug, Default)]
@@ -55,12 +59,17 @@ impl Direct {
         let path = |name| quoted(&daemon.beside(name).display().to_string());
         let targets = routed(config)?;
         if let Some(url) = targets.iter().find_map(|name| webhook(config, name, read)) {
-            direct.integrations += &format!(
-                "\nslack_configs:\n  - api_url_file: {}\n    title: {}\n    title_link: ''\n    text: {}",
-                path(URL_FILE),
-                quoted(LINE),
-                quoted(ACTION)
-            );
+            let lines = [
+                format!("api_url_file: {}", path(URL_FILE)),
+                "send_resolved: true".to_owned(),
+                format!("username: {}", quoted(SENDER)),
+                // What Slack shows on a lock screen.
+                format!("fallback: {}", quoted(LINE)),
+                format!("title: {}", quoted(LINE)),
+                "title_link: ''".to_owned(),
+                format!("text: {}", quoted(ACTION)),
+            ];
+            direct.integrations += &format!("\nslack_configs:\n  - {}", lines.join("\n    "));
             direct.copies.push((URL_FILE, url));
         }
         if let Some(mail) = &config.mail
@@ -146,6 +155,7 @@ fn mail_lines(mail: &Mail, targets: &[String], password_file: &str) -> Option<Ve
         format!("from: {}", quoted(&mail.from)),
         format!("smarthost: {}", quoted(&address)),
         format!("require_tls: {}", server.tls == Tls::Starttls),
+        "send_resolved: true".to_owned(),
         format!("headers: {{Subject: {}}}", quoted(LINE)),
         format!("text: {}", quoted(&format!("{LINE}\n\n{ACTION}"))),
         "html: ''".to_owned(),
