@@ -44,6 +44,32 @@ mod long {
     }
 
     #[test]
+    #[ignore = "needs root, dqlite, the packages and GJALLARHORN_STACK, and takes 30 minutes"]
+    fn all_nodes_without_power_ring_once() -> Result<()> {
+        let course = scenes::off(1..=5);
+        Life::begin(Layout::MonitoringHost, Some("45.5.0"), course)?.live(12 * MINUTE)
+    }
+
+    /// Only Alertmanager can tell of it, and it sends no mail.
+    #[test]
+    #[ignore = "needs root, dqlite and GJALLARHORN_STACK, and takes 40 minutes"]
+    fn the_node_of_the_router_rings_once_while_it_is_off() -> Result<()> {
+        let mut life = Life::begin(Layout::Addon, Some("45.5.0"), scenes::off(1..=1))?;
+        let back_at = life.began + life.course.end();
+        life.play(life.course.end() + 22 * MINUTE)?;
+        println!("{}", life.router("history")?);
+        let lines = life.phone.lines();
+        let [down, end] = &lines[..] else {
+            anyhow::bail!("not one message and its end: {lines:#?}");
+        };
+        ensure!(
+            down.rang && down.at < back_at && down.text.contains("does not see the alert router")
+        );
+        ensure!(end.at > back_at && end.text.contains("has ended"));
+        Ok(())
+    }
+
+    #[test]
     #[ignore = "needs root, dqlite and GJALLARHORN_STACK, and takes 80 minutes"]
     fn beside_the_addon() -> Result<()> {
         live(Layout::Addon, "45.5.0", 1)
@@ -123,7 +149,7 @@ impl Life {
         let stack = Stack::start(
             &installation,
             &nodes,
-            (&alertmanager, &token),
+            (&alertmanager, &token, &phone.discord.url()),
             (&course, began),
         )?;
         stack.discover(&course, 0)?;
@@ -168,6 +194,10 @@ impl Life {
                 self.act(&scene, &|second| (done..now).contains(&second))?;
             }
             self.nodes.follow(&self.course, now)?;
+            // Prometheus and Alertmanager run on any node that has power.
+            let mut nodes = 1..=self.course.nodes;
+            let has_power = nodes.any(|node| self.course.health(node, now) != Health::Off);
+            self.stack.set_running(&self.nodes, has_power)?;
             // The page asks for two minutes before the check.
             if let Some(host) = &self.outside
                 && (done..now).contains(&(2 * MINUTE))

@@ -57,6 +57,8 @@ pub(super) enum Kind {
     OtherRules,
     /// `router.yaml` has a typing error.
     BadFile,
+    /// `router.yaml` is empty, as after a power cut during an edit.
+    EmptyFile,
     /// The router starts, and may not read the file with its webhook.
     UnreadableSecret,
     WebhookDeleted,

@@ -259,7 +259,12 @@ impl House {
             Kind::BadFile if is_on => format!(
                 "sed -i.good '/^ *webhook_url_file/a\\    mention: 1' {ROUTER_FILE}; ! {RELOAD}"
             ),
-            Kind::BadFile => format!("mv {ROUTER_FILE}.good {ROUTER_FILE}; {RELOAD}"),
+            Kind::EmptyFile if is_on => {
+                format!("cp -p {ROUTER_FILE} {ROUTER_FILE}.good; : >{ROUTER_FILE}")
+            }
+            Kind::BadFile | Kind::EmptyFile => {
+                format!("mv {ROUTER_FILE}.good {ROUTER_FILE}; {RELOAD}")
+            }
             Kind::UnreadableSecret if is_on => {
                 format!("chmod g-r {WEBHOOK_FILE}; systemctl restart gjallarhorn-router")
             }

@@ -51,6 +51,7 @@ impl Fault {
             Kind::Off | Kind::Drained | Kind::Crashing => 14 * MINUTE,
             Kind::DiskFull | Kind::RouterStopped => 9 * MINUTE,
             Kind::BadFile
+            | Kind::EmptyFile
             | Kind::UnreadableSecret
             | Kind::WebhookDeleted
             | Kind::CardFull
@@ -68,16 +69,16 @@ impl Fault {
             Kind::DiskErrors(device) => &[device],
             Kind::Degraded | Kind::NoRedundancy => &["pool tank"],
             Kind::DiskFull => &["left on /var/data", "full disk"],
-            Kind::Off => &["exporter"],
+            Kind::Off => &["exporter", "hosts are not responding"],
             Kind::Drained => &["drained"],
             Kind::Crashing => &["kubelite", "API server"],
             Kind::AtLimit => &["memory"],
-            Kind::BadFile => &["configuration"],
+            Kind::BadFile | Kind::EmptyFile => &["configuration"],
             Kind::UnreadableSecret => &["the secret of", "configuration"],
             Kind::WebhookDeleted => return text.contains("phone"),
             Kind::CardFull => &["disk is full", "disk of the alert router"],
             Kind::CardReadOnly => &["disk is read-only", "disk of the alert router"],
-            Kind::RouterStopped => &["router is not responding", "router down"],
+            Kind::RouterStopped => &["cannot reach the alert router", "router down"],
             _ => {
                 return ["alertmanager", "prometheus", "rules"]
                     .iter()

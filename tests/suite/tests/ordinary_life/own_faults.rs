@@ -56,6 +56,26 @@ fn a_bad_file_and_a_reboot_an_unreadable_secret_and_a_deleted_webhook() -> Resul
 }
 
 #[test]
+#[ignore = "needs root and the packages, and takes 10 minutes"]
+fn an_empty_file_and_a_reboot_ring_once() -> Result<()> {
+    let mut life = Life::begin("trixie", packages("amd64")?)?;
+    life.live(&with_lost_disk(Kind::EmptyFile, &[REBOOT], Host::Odin))?;
+    ensure!(
+        rings(&life, "configuration") == 2,
+        "not one message and one mail"
+    );
+    Ok(())
+}
+
+/// How many messages with these words have rung, on Discord and by mail.
+fn rings(life: &Life, words: &str) -> usize {
+    let lines = life.house.phone.lines().into_iter();
+    lines
+        .filter(|line| line.rang && line.text.contains(words))
+        .count()
+}
+
+#[test]
 #[ignore = "needs root and the packages, and takes 30 minutes"]
 fn a_full_card_and_a_read_only_one() -> Result<()> {
     // After ten minutes the router also sees that Prometheus stores nothing.
@@ -80,6 +100,10 @@ fn a_stopped_router_and_a_rebuilt_monitoring_host() -> Result<()> {
     // Its Alertmanager is the oldest one.
     let mut life = Life::begin("bookworm", packages("amd64")?)?;
     life.live(&events)?;
+    ensure!(
+        rings(&life, "alert router") == 2,
+        "not one message and one mail"
+    );
     let said = life.house.check()?;
     ensure!(!said.contains("gjallarhorn-router setup"), "{said}");
     let messages = life.house.phone.discord.messages();

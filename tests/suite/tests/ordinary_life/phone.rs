@@ -51,6 +51,8 @@ impl Phone {
         for message in self.discord.messages() {
             // Alertmanager's own message has only an embed.
             let title = message.versions[0].body["embeds"][0]["title"].as_str();
+            let is_end =
+                message.content().is_empty() && title.is_some_and(|one| one.starts_with('⚪'));
             let line = |content: &str| match content {
                 "" => title.unwrap_or_default().to_owned(),
                 _ => first_line(content),
@@ -66,7 +68,8 @@ impl Phone {
                         text: line(version.content()),
                         first: line(message.first_content()),
                         body: version.body["embeds"].to_string(),
-                        rang: number == 0 && message.rang(),
+                        // Alertmanager cannot send the end of its alert without a sound.
+                        rang: number == 0 && message.rang() && !is_end,
                     }),
             );
         }

@@ -1,7 +1,7 @@
 //! A course that depends only on its seed. Each seed has the same 30 events, in another order and
 //! on other nodes.
 
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use gjallarhorn_rig::dice::Dice;
 
@@ -92,6 +92,17 @@ pub(super) fn short() -> Course {
         scene(1, What::NewExporters, 5 * MINUTE..5 * MINUTE),
         scene(1, What::NewRouter, 7 * MINUTE..7 * MINUTE),
     ])
+}
+
+/// These nodes lose their power for 14 minutes.
+pub(super) fn off(nodes: RangeInclusive<u8>) -> Course {
+    let scene = |node| Scene {
+        node,
+        what: What::Is(Health::Off),
+        time: FIRST..FIRST + 14 * MINUTE,
+        has_maintenance: false,
+    };
+    of(nodes.map(scene).collect())
 }
 
 fn of(scenes: Vec<Scene>) -> Course {

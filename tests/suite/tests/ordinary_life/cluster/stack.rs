@@ -16,7 +16,7 @@ use tempfile::TempDir;
 use super::nodes::Nodes;
 use crate::home_cluster::course::Course;
 use crate::home_cluster::installation::Installation;
-use crate::home_cluster::{kubernetes, name, series};
+use crate::home_cluster::{kubernetes, labels, name, series};
 
 const PLAYED: &str = "127.0.0.1:8080";
 /// The names of the Services, in the namespaces of the addon and of deploy/cluster.
@@ -24,8 +24,8 @@ const SERVICES: &str = "127.0.0.1 localhost gjallarhorn-router.gjallarhorn prome
     alertmanager-operated.observability prometheus-operated.monitoring alertmanager-operated.monitoring\n";
 
 pub(super) struct Stack {
-    prometheus: Running,
-    _alertmanager: Running,
+    /// Prometheus and Alertmanager, while they run.
+    programs: Option<[Running; 2]>,
     folder: TempDir,
 }
 
@@ -39,12 +39,12 @@ impl Stack {
         nodes.cluster.switch().shell(&line).map(drop)
     }
 
-    /// `alertmanager` is the text of its configuration, whose Secrets all have this token. The
+    /// `alertmanager` is the text of its configuration, whose Secrets all have these keys. The
     /// course began at `began`.
     pub(super) fn start(
         installation: &Installation,
         nodes: &Nodes,
-        (alertmanager, token): (&str, &str),
+        (alertmanager, token, url): (&str, &str, &str),
         (course, began): (&Course, u64),
     ) -> Result<Stack> {
         let folder = temporary()?;
@@ -54,6 +54,7 @@ impl Stack {
         let rules = json!({"groups": installation.groups()});
         for (file, content) in [
             ("token", token.to_owned()),
+            ("url", format!("{url}/slack")),
             (
                 "alertmanager.yaml",
                 secret.replace_all(alertmanager, &path).into_owned(),
@@ -70,38 +71,41 @@ impl Stack {
                 drop(answer(&stream, &course, unix_now().saturating_sub(began)));
             }
         });
-        let [prometheus, alertmanager] = [
-            start(
-                switch,
-                "prometheus",
-                &path,
-                &[&format!("--storage.tsdb.path={path}/tsdb")],
-            )?,
-            start(
-                switch,
-                "alertmanager",
-                &path,
-                &[
-                    &format!("--storage.path={path}"),
-                    "--cluster.listen-address=",
-                ],
-            )?,
-        ];
-        Ok(Stack {
-            prometheus,
-            _alertmanager: alertmanager,
+        let mut stack = Stack {
+            programs: None,
             folder,
-        })
+        };
+        stack.set_running(nodes, true)?;
+        Ok(stack)
+    }
+
+    /// Starts Prometheus and Alertmanager with the data that they had, or kills them.
+    pub(super) fn set_running(&mut self, nodes: &Nodes, should_run: bool) -> Result<()> {
+        if !should_run {
+            self.programs = None;
+        } else if self.programs.is_none() {
+            let switch = nodes.cluster.switch();
+            let path = self.folder.path().display().to_string();
+            let tsdb = format!("--storage.tsdb.path={path}/tsdb");
+            let storage = format!("--storage.path={path}");
+            self.programs = Some([
+                start(switch, "prometheus", &path, &[&tsdb])?,
+                start(
+                    switch,
+                    "alertmanager",
+                    &path,
+                    &[&storage, "--cluster.listen-address="],
+                )?,
+            ]);
+        }
+        Ok(())
     }
 
     /// The first line of Prometheus' log about one of our rules that has failed.
     pub(super) fn failed_rule(&self) -> Option<String> {
         let is_ours = |line: &&str| line.contains("rule failed") && line.contains("gjallarhorn");
-        self.prometheus
-            .log()
-            .lines()
-            .find(is_ours)
-            .map(str::to_owned)
+        let [prometheus, _] = self.programs.as_ref()?;
+        prometheus.log().lines().find(is_ours).map(str::to_owned)
     }
 
     /// Tells Prometheus which of Kubernetes' own targets there are now.
@@ -141,6 +145,10 @@ fn configuration(nodes: &Nodes) -> Result<Value> {
         let labels = Installation::node_exporter(node.number())?;
         node_exporters.push(group(&format!("{}:9100", name(node.number())), &labels));
     }
+    let alertmanager = labels(
+        "job=kube-prom-stack-kube-prome-alertmanager namespace=observability \
+         service=kube-prom-stack-kube-prome-alertmanager pod=alertmanager-kube-prom-stack-0",
+    );
     let external =
         json!({"prometheus": "observability/stack", "prometheus_replica": "prometheus-stack-0"});
     Ok(json!({
@@ -153,6 +161,7 @@ fn configuration(nodes: &Nodes) -> Result<Value> {
         "scrape_configs": [
             {"job_name": "chart", "static_configs": pods},
             {"job_name": "nodes", "static_configs": node_exporters},
+            {"job_name": "alertmanager", "static_configs": [group("127.0.0.1:9093", &alertmanager)]},
             {"job_name": "played", "honor_labels": true, "file_sd_configs": [{"files": ["played.json"]}]},
         ],
     }))
