@@ -257,6 +257,7 @@ impl Group {
         .for_each(shift);
         let optional = [
             &mut self.closed_at,
+            &mut self.end_waits_until,
             &mut self.reminded_at,
             &mut self.maintenance_until,
             &mut self.acknowledged_at,

@@ -97,7 +97,9 @@ impl State {
     ) {
         let mut affected = BTreeSet::new();
         let mut changed_lists = BTreeSet::new();
+        let mut is_about_hosts = false;
         for id in ids {
+            is_about_hosts |= self.inhibitions.has_host_down(id);
             self.find_affected(
                 context.policy,
                 id,
@@ -108,6 +110,9 @@ impl State {
         }
         if !affected.is_empty() || !changed_lists.is_empty() {
             self.inhibit(context, affected, changed_lists);
+        }
+        if is_about_hosts {
+            self.hold_ends_about_hosts(context);
         }
     }
 

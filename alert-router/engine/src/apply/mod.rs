@@ -7,13 +7,14 @@
 //! alerts another one explains, `own_alerts` makes the router's own alerts, `reminder` decides
 //! about reminders, `returns` about alerts that are back without a message, and `table` keeps the
 //! index of the groups. `moved` follows an alert whose exporter has a new pod. `waits` delays the
-//! alerts about the router's own absence. `resolution` decides whether an alert has ended, and how
-//! that is known.
+//! alerts about the router's own absence, and `hosts_away` the end of a message about several
+//! hosts. `resolution` decides whether an alert has ended, and how that is known.
 
 mod acknowledge;
 mod changes;
 mod clock;
 mod group_update;
+mod hosts_away;
 mod inhibit;
 mod maintenance;
 mod merge;

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use crate::policy::Policy;
+use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -49,6 +49,19 @@ const ABOUT_NODE: [&str; 10] = [
     "KubeNodeUnreachable",
 ];
 
+/// These count the pods of a node too. They may begin while it joins its cluster again.
+const ABOUT_PODS: [&str; 9] = [
+    "AppDown",
+    "KubeAggregatedAPIDown",
+    "KubeDaemonSetMisScheduled",
+    "KubeDaemonSetNotScheduled",
+    "KubeDaemonSetRolloutStuck",
+    "KubeDeploymentReplicasMismatch",
+    "KubePodNotReady",
+    "KubeStatefulSetReplicasMismatch",
+    "TargetDown",
+];
+
 /// What decides until when the alerts of one group wait.
 #[derive(Clone, Copy)]
 pub(super) struct Waits {
@@ -75,7 +88,11 @@ impl Waits {
         // It has not arrived earlier because the router was away.
         let was_missed = (self.first_event_at..self.started_at).contains(&alert.key.starts_at)
             && alert.received_at >= self.started_at;
-        if was_missed && ABOUT_NODE.contains(&name) {
+        // A router that starts for the first time has not been away.
+        let is_back = self.first_event_at < self.started_at;
+        let may_follow_node =
+            is_back && alert.severity < Severity::Critical && ABOUT_PODS.contains(&name);
+        if may_follow_node || (was_missed && ABOUT_NODE.contains(&name)) {
             return Some(self.started_at.after(NODE_AFTER_START));
         }
         None

@@ -18,6 +18,7 @@ use crate::time::Timestamp;
 use pending::{Pending, Priority};
 
 pub(crate) use fallback::pending_or_fallback;
+pub(crate) use pending::held_until;
 
 /// What the worker of a target should do.
 #[derive(Clone, Debug, PartialEq)]

@@ -9,7 +9,7 @@ use crate::names::TargetName;
 use crate::notification::{Digest, Kind};
 use crate::policy::{Capabilities, Policy, Severity, Target};
 use crate::state::target::DeliveryState;
-use crate::state::{Group, TargetState, TrackedAlert};
+use crate::state::{Group, State, TargetState, TrackedAlert};
 use crate::time::Timestamp;
 
 /// The shortest time between two edits of a message.
@@ -119,6 +119,14 @@ pub(super) fn announcement(
     find(group, target, policy, target_state, false).filter(|pending| pending.kind.is_new_alert())
 }
 
+/// Until when quiet hours or a maintenance hold back a new message about `group`.
+pub(crate) fn held_until(group: &Group, state: &State, policy: &Policy) -> Option<Timestamp> {
+    let targets = state.target_states.iter();
+    let all = targets.filter_map(|(name, target)| announcement(group, name, policy, target));
+    let held = all.filter(|pending| pending.held);
+    held.map(|pending| pending.ready_at).min()
+}
+
 fn find(
     group: &Group,
     target: &TargetName,
@@ -150,6 +158,10 @@ fn find(
         (true, true) => update(group, delivery, can, policy, hold),
         (true, false) => end(group, delivery, can, policy),
     }?;
+    if !group.open {
+        let for_hosts = group.end_waits_until.unwrap_or_default();
+        pending.ready_at = pending.ready_at.max(for_hosts);
+    }
     pending.main_message &= can.edit;
     pending.since = pending.since.max(pending.ready_at);
     pending.ready_at = pending.ready_at.max(retry_at(delivery, target_state));

@@ -6,9 +6,10 @@ use super::line;
 use crate::describe;
 use crate::event::Suppression;
 use crate::names::GroupId;
+use crate::plan;
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
-use crate::text::day_and_time;
+use crate::text::{day_and_time, duration};
 use crate::time::Timestamp;
 use crate::webhook::Alert;
 
@@ -36,7 +37,7 @@ pub(crate) fn muted(
     let mut all = unsent(state, policy, now, listed);
     for (id, group) in state.groups.iter() {
         if group.severity() > Severity::Info
-            && let Some(why) = why(group, policy, now)
+            && let Some(why) = why(group, state, policy, now)
         {
             all.push(Muted {
                 text: line::subject(group),
@@ -87,7 +88,7 @@ fn unsent(
     unsent
 }
 
-fn why(group: &Group, policy: &Policy, now: Timestamp) -> Option<String> {
+fn why(group: &Group, state: &State, policy: &Policy, now: Timestamp) -> Option<String> {
     let time = |until: Timestamp| day_and_time(until, now, &policy.zone);
     let mutes = group.mutes().filter(|mute| mute.lasts(now));
     if let Some(until) = mutes.map(|mute| mute.until).max() {
@@ -110,6 +111,16 @@ fn why(group: &Group, policy: &Policy, now: Timestamp) -> Option<String> {
         && suppression.lasts(now)
     {
         return Some(suppressed(suppression, policy, now));
+    }
+    // The time that is left shows a wrong time zone.
+    if let Some(until) = plan::held_until(group, state, policy)
+        && until > now
+    {
+        let left = duration(until.since(now));
+        return Some(format!(
+            "quiet hours, it rings at {}, in {left}",
+            time(until)
+        ));
     }
     if group.is_acknowledged() {
         return Some("somebody is on it".to_owned());

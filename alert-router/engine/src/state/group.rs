@@ -37,6 +37,9 @@ pub(crate) struct Group {
     pub(crate) flapping: bool,
     pub(crate) opened_at: Timestamp,
     pub(crate) closed_at: Option<Timestamp>,
+    /// Until when its end waits for other hosts that its message names.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) end_waits_until: Option<Timestamp>,
     /// The highest severity that fired.
     pub(crate) peak_severity: Severity,
     /// The subject of mails. It stays the same until every target was sent the end, so that they

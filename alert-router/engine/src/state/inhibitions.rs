@@ -52,6 +52,7 @@ struct Entry {
     /// The disks or nodes that its rule lists.
     subjects: BTreeSet<String>,
     has_new_subject: bool,
+    is_host_down: bool,
     /// It has fired with this subject before, within a day.
     is_return: bool,
     /// It is back without a message: it is muted, keeps returning or flaps.
@@ -341,6 +342,11 @@ impl Inhibitions {
         self.entry(alert).subjects.iter().all(is_named)
     }
 
+    /// Whether a group has an alert that says that its host does not answer.
+    pub(crate) fn has_host_down(&self, id: &GroupId) -> bool {
+        self.of_group(id).any(|(_, entry)| entry.is_host_down)
+    }
+
     /// Whether other alerts can inhibit this one.
     pub(crate) fn is_target(&self, alert: &AlertRef) -> bool {
         !self.entry(alert).target_in.is_empty()
@@ -578,6 +584,7 @@ impl Entry {
         entry.began = alert.fault_began_at();
         entry.received_at = alert.received_at;
         entry.subjects = alert.subjects().into_iter().map(str::to_owned).collect();
+        entry.is_host_down = nodes::is_host_down(alert);
         entry.has_new_subject = alert.has_new_subject;
         entry.is_quiet_return = alert.is_quiet_return || alert.held_until.is_some();
         entry.due = alert.key.starts_at.after(nodes::head_start(alert));

@@ -26,6 +26,11 @@ pub(crate) fn short_names(alert: &TrackedAlert) -> Vec<String> {
         .collect()
 }
 
+/// Whether an alert says that its host does not answer.
+pub(crate) fn is_host_down(alert: &TrackedAlert) -> bool {
+    alert.labels.get("alertname") == Some("ExporterDown")
+}
+
 /// By how much an alert may fire before the one that says best what is wrong. One about a node
 /// comes within 15 minutes.
 pub(crate) fn head_start(alert: &TrackedAlert) -> Duration {

@@ -36,7 +36,13 @@ fn a_warning_waits_until_the_morning_and_a_critical_alert_does_not() {
         world.engine.next(&discord(), world.now),
         Next::WaitUntil(morning)
     );
+    let waiting = world.engine.muted(world.now, &[]);
+    assert_eq!(
+        Vec::from_iter(waiting.iter().map(|one| one.why.as_str())),
+        ["quiet hours, it rings at 07:00, in 4 h 50 min"]
+    );
     world.wait(UNTIL_MORNING);
+    assert_eq!(world.engine.muted(world.now, &[]), []);
     let message = world.deliver_next(&discord());
     assert_eq!(
         (message.kind, world.line(&message).contains("late")),

@@ -75,6 +75,25 @@ fn one_that_stays_rings_and_a_later_one_does_not_wait() {
     assert_eq!(messages(&mut world, 5).len(), 1);
 }
 
+#[test]
+fn a_warning_about_pods_waits_five_minutes_after_the_routers_return() {
+    let mut world = World::new(policy());
+    world.wait(HOUR);
+    world.configure();
+    let of = |name: &str| {
+        let text = format!("alertname={name} severity=warning");
+        alert(&world, &text, &format!("home: {name}"))
+    };
+    let ends = of("KubeDaemonSetRolloutStuck");
+    let stays = of("KubePodNotReady");
+    fire(&mut world, &ends);
+    fire(&mut world, &stays);
+    assert_eq!(messages(&mut world, 3 * MINUTE), [""; 0]);
+    fire(&mut world, &over(&ends));
+    let lines = messages(&mut world, 3 * MINUTE);
+    assert_eq!(lines, ["🟠 home: KubePodNotReady"]);
+}
+
 /// A monitoring host, `am`, and a cluster. Both have just sent their Watchdog alerts.
 fn with_cluster() -> World {
     let rule = |target: &str, equal: &[&str]| InhibitRule {
@@ -161,10 +180,31 @@ fn hosts_that_go_away_with_their_cluster_ring_once_and_one_that_stays_away_rings
                 fire(&mut world, &over(alert));
             }
         }
-        let mut later = watched(&mut world, &["am", "cluster"], 30);
+        let both = ["am", "cluster"];
+        assert_eq!(watched(&mut world, &both, 9), [""; 0], "{order:?}");
+        let mut later = watched(&mut world, &both, 20);
+        assert_eq!(later.len(), 2, "{order:?}: {later:?}");
         later.retain(|line| !line.starts_with('✅'));
         assert_eq!(later, ["🟠 pi-2: exporter is not responding"], "{order:?}");
     }
+}
+
+#[test]
+fn the_end_comes_when_the_last_host_is_back() {
+    let mut world = with_cluster();
+    let both = ["am", "cluster"];
+    let down = ["odin", "pi-1", "pi-2"].map(|host| host_down(&world, host, "critical"));
+    for alert in &down {
+        fire(&mut world, alert);
+        messages(&mut world, 20);
+    }
+    for (alert, ends) in down.iter().zip([0, 0, 1]) {
+        fire(&mut world, &over(alert));
+        let lines = watched(&mut world, &both, 3);
+        assert_eq!(lines.len(), ends, "{lines:?}");
+        assert!(lines.iter().all(|line| line.starts_with('✅')));
+    }
+    assert_eq!(watched(&mut world, &both, 30), [""; 0]);
 }
 
 #[test]
