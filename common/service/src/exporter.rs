@@ -85,8 +85,8 @@ pub trait Exporter {
         Ok(Vec::new())
     }
 
-    /// After `setup`: advice for a line of `explain` that says `denied`, unless the line has its
-    /// own.
+    /// The program no longer calls this.
+    #[deprecated = "put the advice into the failure, or into `Role::unread`"]
     fn advice(denied: &str) -> Option<String> {
         let _ = denied;
         None

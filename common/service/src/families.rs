@@ -21,6 +21,9 @@ pub const WAITING: &str = "waiting";
 gjallarhorn_metrics::families! {
     /// Version of the running program, value 1.
     pub BUILD_INFO = gauge "gjallarhorn_build_info" None [version];
+    /// Whether the service has refused its configuration file and runs with the last good one (1),
+    /// or not (0).
+    pub CONFIG_REFUSED = gauge "gjallarhorn_config_refused" None [];
     /// Whether the role was ever seen on this host and is expected to be there (1) or not (0).
     pub ROLE_EXPECTED = gauge "gjallarhorn_role_expected" None [role];
     /// Whether the role has found what it watches (1) or not (0).

@@ -30,6 +30,8 @@ pub struct Health {
 struct Table {
     version: String,
     old_labels: bool,
+    /// `None` in a program that reads its file only once.
+    is_config_refused: Option<bool>,
     roles: BTreeMap<&'static str, RoleRow>,
     sources: BTreeMap<Key, Row>,
     unknown_layouts: BTreeMap<(&'static str, &'static str), usize>,
@@ -91,6 +93,24 @@ pub struct SourceReport {
     pub error: String,
 }
 
+impl SourceReport {
+    /// Why its last attempt has failed; `None` if it has not.
+    #[must_use]
+    pub fn failure(&self) -> Option<FailureKind> {
+        let mut kinds = FailureKind::ALL.iter().copied();
+        kinds.find(|kind| kind.word() == self.state)
+    }
+
+    /// The same, unless the machine lacks the source. Many do by their model.
+    #[must_use]
+    pub fn has_failed(&self) -> bool {
+        !matches!(
+            self.failure(),
+            None | Some(FailureKind::Absent | FailureKind::Unsupported)
+        )
+    }
+}
+
 impl Health {
     /// An empty table. `version` is that of the program, for `gjallarhorn_build_info`.
     #[must_use]
@@ -142,6 +162,12 @@ impl Health {
     /// state of a source.
     pub fn set_old_labels(&self, old_labels: bool) {
         self.lock().old_labels = old_labels;
+    }
+
+    /// Sets whether the service runs with an earlier configuration, because it has refused its
+    /// file.
+    pub fn set_config_refused(&self, is_refused: bool) {
+        self.lock().is_config_refused = Some(is_refused);
     }
 
     /// Removes an item that no longer exists.
@@ -253,6 +279,7 @@ impl Table {
     fn samples(&self, now: Timestamp) -> Snapshot {
         let mut out = Snapshot::builder(SERIES_LIMIT);
         out.push(&families::BUILD_INFO, [&self.version], 1_u64);
+        out.push_some(&families::CONFIG_REFUSED, [], self.is_config_refused);
         for (role, row) in &self.roles {
             out.push(&families::ROLE_EXPECTED, [role], row.expected);
             out.push(&families::ROLE_ACTIVE, [role], row.active);

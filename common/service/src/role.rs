@@ -5,11 +5,12 @@ use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::time::Duration;
 
 use gjallarhorn_metrics::Definition;
+use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
 
 use crate::clock::Timestamp;
-use crate::failure::Failure;
-use crate::health::SourceHandle;
+use crate::failure::{Failure, FailureKind};
+use crate::health::{SourceHandle, SourceReport};
 use crate::http::{Head, Reply};
 use crate::lock;
 use crate::results::Results;
@@ -49,9 +50,53 @@ pub trait Role: Send + Sync + 'static {
         None
     }
 
+    /// What the role needs and could not read at its last attempt. It is called on the event loop,
+    /// so it must not read files.
+    fn unread(&self, now: Timestamp) -> Vec<Unread> {
+        let rows = self.results().health(now);
+        let failed = rows.iter().filter(|row| row.has_failed());
+        failed.map(Unread::from).collect()
+    }
+
     /// The name of the role.
     fn name(&self) -> &'static str {
         self.results().role()
+    }
+}
+
+/// Something that a role could not read.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Unread {
+    /// One line for a person, with the command that helps if one is known.
+    pub error: String,
+    /// Whether a permission is missing.
+    pub is_denied: bool,
+}
+
+impl Unread {
+    /// Something for which a permission is missing.
+    #[must_use]
+    pub fn denied(error: String) -> Unread {
+        Unread {
+            error,
+            is_denied: true,
+        }
+    }
+}
+
+impl From<&SourceReport> for Unread {
+    fn from(row: &SourceReport) -> Unread {
+        let error = match (row.item.as_str(), row.error.as_str()) {
+            ("", "") => format!("{}: {}", row.source, row.state),
+            (item, "") => format!("{item}: {}", row.state),
+            ("", error) => error.to_owned(),
+            (item, error) => format!("{item}: {error}"),
+        };
+        Unread {
+            error,
+            is_denied: row.failure() == Some(FailureKind::Denied),
+        }
     }
 }
 

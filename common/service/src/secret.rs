@@ -1,5 +1,6 @@
 //! Secrets: passwords, tokens, webhook URLs.
 
+mod credential;
 mod typed;
 
 use std::fmt;
@@ -163,11 +164,10 @@ impl SecretFile {
     }
 
     fn path(&self, environment: Environment<'_>) -> Result<String, Failure> {
-        const VARIABLE: &str = "CREDENTIALS_DIRECTORY";
         let Some(name) = self.0.strip_prefix("${CREDENTIALS_DIRECTORY}/") else {
-            return Ok(self.0.clone());
+            return Ok(self.copy(environment).unwrap_or_else(|| self.0.clone()));
         };
-        let folder = environment(VARIABLE)
+        let folder = environment(credential::VARIABLE)
             .ok_or_else(|| self.failed(FailureKind::Absent, "systemd gives no credentials"))?;
         Ok(format!("{folder}/{name}"))
     }

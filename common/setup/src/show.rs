@@ -10,6 +10,8 @@ use yaml_serde::Value;
 use crate::plan::{File, Kind};
 use crate::yaml;
 
+/// What a dry run of the exporter's `setup` ends with if it has no work. The router reads it.
+pub const NOTHING_TO_CHANGE: &str = "Nothing has to be changed.";
 const HIDDEN: &str = "<not shown>";
 /// A key with one of these in its name may have a secret.
 const SENSITIVE: [&str; 9] = [

@@ -10,7 +10,7 @@ use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::http::{Head, Reply};
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Pace, Poll, Propose, Role};
+use gjallarhorn_service::role::{ChildMain, Pace, Poll, Propose, Role, Unread};
 use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::source::kernel;
@@ -19,6 +19,7 @@ pub use crate::config::Config;
 use crate::coverage::Coverage;
 use crate::explain;
 pub use crate::families::TABLE;
+use crate::model::read_back::Progress;
 use crate::pings::Pings;
 use crate::role::{Backup, MOST_TARGETS, TARGETS};
 use crate::source::zfs::check;
@@ -88,10 +89,6 @@ impl Exporter for BackupExporter {
     fn rights(config: &Config, root: &Path) -> Vec<Right> {
         crate::setup::rights::needed(config, root)
     }
-
-    fn advice(denied: &str) -> Option<String> {
-        crate::setup::rights::hand_over(denied)
-    }
 }
 
 gjallarhorn_service::deprecated_role_names!(BackupExporter);
@@ -157,6 +154,25 @@ impl Role for Backup {
 
     fn explain(&self, now: Timestamp) -> String {
         explain::text(self, now)
+    }
+
+    fn unread(&self, now: Timestamp) -> Vec<Unread> {
+        // A person has named each target, so one that is absent counts too.
+        let is_target = |item: &str| self.targets.iter().any(|target| target.name == item);
+        let mut rows = self.results.health(now);
+        rows.retain(|row| row.has_failed() || (row.failure().is_some() && is_target(&row.item)));
+        let mut unread = Vec::from_iter(rows.iter().map(Unread::from));
+        for target in &self.targets {
+            let (state, _) = target.state();
+            let read_back = state.read_back.as_deref();
+            let of_data = read_back
+                .filter(|found| found.progress == Progress::Denied)
+                .and_then(|found| found.obstacle.as_ref());
+            for part in state.denied.iter().chain(of_data) {
+                unread.push(Unread::denied(format!("{}: {part}", target.name)));
+            }
+        }
+        unread
     }
 
     fn answer(&self, request: &Head, now: Timestamp) -> Option<Reply> {

@@ -201,6 +201,7 @@ impl Backup {
         let mut state = TargetState::clone(&before);
         state.read_volumes(volumes, &reading, &target.plan, utc(now));
         state.read(reading, &target.plan, utc(now));
+        state.denied = source.denied();
         state.read_back = source.take_read_back().map(Arc::new);
         let state = Arc::new(state);
         *lock(&target.state) = (Arc::clone(&state), Some(now));

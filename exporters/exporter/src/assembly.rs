@@ -17,9 +17,8 @@ use crate::registry::Settings;
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
 
-/// The configuration and the roles, before they are started.
+/// The roles, before they are started.
 pub(crate) struct Assembly {
-    pub(crate) settings: Settings,
     pub(crate) seen: SeenRoles,
     pub(crate) health: Health,
     /// The roles to run. Their child processes have been started.
@@ -42,7 +41,15 @@ pub(crate) fn settings(options: &Options) -> Result<Settings, ConfigError> {
 /// An invalid configuration file, a state file of a newer version, or a role that cannot be
 /// created.
 pub(crate) fn assemble(options: &Options, paths: &Paths) -> anyhow::Result<Assembly> {
-    let settings = settings(options)?;
+    assemble_with(&settings(options)?, options, paths)
+}
+
+/// The same with a configuration that was read before.
+pub(crate) fn assemble_with(
+    settings: &Settings,
+    options: &Options,
+    paths: &Paths,
+) -> anyhow::Result<Assembly> {
     let mut seen = load_seen(&paths.state)?;
     if !paths.root.join("proc/stat").exists() {
         // Without this file most roles find nothing, as on a machine that has nothing for them.
@@ -51,15 +58,14 @@ pub(crate) fn assemble(options: &Options, paths: &Paths) -> anyhow::Result<Assem
     let health = Health::new(env!("CARGO_PKG_VERSION"));
     health.set_old_labels(settings.old_metric_labels);
     let mut roles = Vec::new();
-    for candidate in selection::candidates(options, &settings, paths, &seen) {
+    for candidate in selection::candidates(options, settings, paths, &seen) {
         log_candidate(&candidate);
         register(&candidate, &mut seen, &health);
         if candidate.runs() {
-            roles.push((candidate.kind.build)(&settings, paths, &health)?);
+            roles.push((candidate.kind.build)(settings, paths, &health)?);
         }
     }
     Ok(Assembly {
-        settings,
         seen,
         health,
         roles,

@@ -45,6 +45,12 @@ impl Explanations {
         explainers.push(Explainer { role, thread: None });
     }
 
+    /// The running roles.
+    pub(crate) fn roles(&self) -> Vec<Arc<dyn Role>> {
+        let explainers = self.explainers();
+        explainers.iter().map(|one| Arc::clone(&one.role)).collect()
+    }
+
     /// The route `/explain`.
     pub(crate) fn route(self: Arc<Self>) -> Route {
         let answer = move |request: Request| {

@@ -9,12 +9,14 @@ mod assembly;
 mod catalog;
 mod cli;
 mod clients;
+mod config_file;
 mod explanations;
 mod manager;
 mod paths;
 pub mod registry;
 mod seen_roles;
 mod selection;
+mod status;
 mod verbs;
 
 use std::ffi::OsString;

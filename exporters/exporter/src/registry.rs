@@ -119,7 +119,6 @@ pub struct Kind {
     pub(crate) configure: Configure,
     pub(crate) rights: fn(&Settings, &Path) -> Vec<Right>,
     pub(crate) steps: fn(&mut Setup<'_>) -> Result<Vec<Step>, SetupError>,
-    pub(crate) advice: fn(&str) -> Option<String>,
 }
 
 impl Kind {
@@ -153,7 +152,6 @@ impl Kind {
             },
             rights: |settings, root| R::rights(R::section(settings), root),
             steps: R::steps,
-            advice: R::advice,
         }
     }
 }

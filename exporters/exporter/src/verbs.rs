@@ -14,6 +14,7 @@ mod run;
 mod running;
 mod safe_to_stop;
 mod serve;
+mod service_status;
 mod setup;
 
 use std::io::{self, Write as _};

@@ -82,7 +82,7 @@ pub(crate) fn text(pi: &Pi, now: Timestamp) -> String {
         .iter()
         .any(|row| row.source == GENCMD && row.state == "ok")
     {
-        // Then the tags are not needed, and `setup` must not report that they are denied.
+        // Then the tags are not needed, and their error would mislead.
         rows.iter_mut()
             .filter(|row| row.source == TAG)
             .for_each(|row| row.error.clear());

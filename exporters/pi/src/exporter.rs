@@ -8,7 +8,7 @@ use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Poll, Role};
+use gjallarhorn_service::role::{ChildMain, Poll, Role, Unread};
 use gjallarhorn_service::setup::{Right, Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, Timestamp, child};
 
@@ -135,5 +135,12 @@ impl Role for Pi {
 
     fn explain(&self, now: Timestamp) -> String {
         explain::text(self, now)
+    }
+
+    fn unread(&self, now: Timestamp) -> Vec<Unread> {
+        let mut rows = self.results.health(now);
+        // Only root's device has the tags, and the text commands give the same values.
+        rows.retain(|row| row.has_failed() && row.source != TAG);
+        rows.iter().map(Unread::from).collect()
     }
 }

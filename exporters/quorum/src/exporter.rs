@@ -87,8 +87,8 @@ impl Exporter for QuorumExporter {
         Ok(Arc::new(Quorum::new(config, root, state, health)?))
     }
 
-    fn rights(_config: &Config, root: &Path) -> Vec<Right> {
-        crate::setup::rights(root)
+    fn rights(config: &Config, root: &Path) -> Vec<Right> {
+        crate::setup::rights(config, root)
     }
 }
 

@@ -4,10 +4,11 @@ use std::path::Path;
 
 use gjallarhorn_service::setup::{Groups, Right};
 
+use crate::config::Config;
 use crate::source::etcd::access::{Distribution, NO_CREDENTIAL};
 
 /// What the service needs on the host below `root`.
-pub(crate) fn rights(root: &Path) -> Vec<Right> {
+pub(crate) fn rights(config: &Config, root: &Path) -> Vec<Right> {
     let groups = Groups::read(root);
     let mut rights = Vec::new();
     // The second is that of the strict snap.
@@ -28,6 +29,13 @@ pub(crate) fn rights(root: &Path) -> Vec<Right> {
             format!("SetCredential={name}:{NO_CREDENTIAL}"),
             why,
         ));
+    }
+    let mut secrets = vec![&config.exporters.credentials_file];
+    if let Some(etcd) = &config.etcd {
+        secrets.extend([&etcd.ca_file, &etcd.cert_file, &etcd.key_file]);
+    }
+    for secret in secrets.into_iter().flatten() {
+        rights.extend(secret.rights(root));
     }
     rights
 }

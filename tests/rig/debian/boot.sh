@@ -37,5 +37,7 @@ if [ ! -L etc/systemd/system/timers.target ]; then
 fi
 pivot_root . mnt
 umount --lazy /mnt
+# As on a real host. Otherwise the credentials that systemd mounts for a service never reach it.
+mount -t tmpfs -o mode=755 --make-shared tmpfs /run
 echo booting
 exec setpriv --bounding-set -sys_module,-sys_time,-sys_rawio,-syslog env -i container=gjallarhorn /sbin/init

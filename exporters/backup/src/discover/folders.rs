@@ -82,7 +82,9 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
             denied.len(),
             first.display()
         );
-        lock(findings).unread.push(message);
+        let mut findings = lock(findings);
+        findings.unread.push(message);
+        findings.is_denied = true;
     }
 }
 

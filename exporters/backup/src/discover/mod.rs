@@ -19,7 +19,7 @@ use std::time::Duration;
 
 use gjallarhorn_host::mounts::Mount;
 use gjallarhorn_service::failure::chain;
-use gjallarhorn_service::{Failure, Timestamp, lock};
+use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
 use crate::config::Config;
 use crate::source::Paths;
@@ -59,6 +59,8 @@ pub(crate) struct Findings {
     pub(crate) others: Vec<Proposal>,
     /// What could not be read, and why.
     pub(crate) unread: Vec<String>,
+    /// Whether a permission was missing for some of that.
+    pub(crate) is_denied: bool,
 }
 
 /// The findings, shared by the searches.
@@ -66,7 +68,9 @@ type Shared = Mutex<Findings>;
 
 /// Notes what could not be read. What does not exist holds no backups.
 fn unread(findings: &Shared, failure: &Failure) {
-    lock(findings).unread.push(chain(failure));
+    let mut findings = lock(findings);
+    findings.unread.push(chain(failure));
+    findings.is_denied |= failure.kind == FailureKind::Denied;
 }
 
 /// One search, and what it looks through.

@@ -19,7 +19,7 @@ const FOUND: &str = "\
 # - Which of them must exist? Delete the others.
 # - How old may each one become? Correct `every` and `cron`.
 # - What do you call them? The name of a target is the first word on your phone.
-# Then run `gjallarhorn-exporter check`, and `gjallarhorn-exporter explain backup`.
+# Then run `sudo gjallarhorn-exporter setup`, which gives the service access and says what it cannot read.
 ";
 const NOTHING: &str = "\
 # No backups were found on this machine that are not watched yet. Backups that other machines make, and copies on a NAS, have to be
@@ -80,6 +80,7 @@ pub(super) fn compare(findings: Findings, config: &Config) -> Comparison {
 /// The section for everything that was found and is not in `config`. Everything in it that is not
 /// YAML is a comment.
 pub(super) fn text(findings: Findings, config: &Config) -> String {
+    let is_denied = findings.is_denied;
     let Comparison {
         new,
         watched,
@@ -102,7 +103,6 @@ pub(super) fn text(findings: Findings, config: &Config) -> String {
         );
     }
     if !unread.is_empty() {
-        let is_denied = unread.iter().any(|message| message.contains("denied"));
         let advice = if is_denied {
             " Run it with `sudo` to see more."
         } else {
@@ -143,7 +143,10 @@ impl Proposal {
     fn is_watched_by(&self, target: &Target, name: &str, known: &Target) -> bool {
         let location = |target: &Target| target.source.location().trim_end_matches('/').to_owned();
         let is_same = if self.kind == "runs" {
-            self.name == name
+            // It was given a number, because another proposal had its name.
+            let number = name.strip_prefix(&format!("{}-", self.name));
+            let is_numbered = number.is_some_and(|number| number.parse::<u32>().is_ok());
+            self.name == name || (is_numbered && known.schedule == target.schedule)
         } else {
             location(target) == location(known)
         };

@@ -199,6 +199,17 @@ fn what_cannot_be_read_is_said() {
 }
 
 #[test]
+fn a_job_that_was_added_with_a_number_is_not_offered_again() {
+    let folder = tempfile::tempdir().unwrap();
+    let jobs = "1 2 * * * root restic -r /srv/restic backup /srv\n1 3 * * * root rsync -a /a /b\n";
+    let files = [("etc/cron.d/backup", jobs)];
+    let text = discovered(folder.path(), &files, &Config::default());
+    let added = parse::<File>("printed", &text).unwrap().backup;
+    assert_eq!(Vec::from_iter(added.targets.keys()), ["backup", "backup-2"]);
+    assert_eq!(targets(&discovered(folder.path(), &files, &added)), []);
+}
+
+#[test]
 fn a_script_that_starts_itself_is_read_a_few_times() {
     let folder = tempfile::tempdir().unwrap();
     let script =

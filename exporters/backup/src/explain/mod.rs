@@ -338,7 +338,7 @@ impl<'r> Row<'r> {
                 let _ = writeln!(out, "  store       {store} CANNOT BE USED: {reason}");
             }
         }
-        if let Some(part) = &state.incomplete {
+        if let Some(part) = state.denied.as_ref().or(state.incomplete.as_ref()) {
             let _ = writeln!(out, "  not read    {part}");
         }
         if let Some(count) = state.stale_locks.filter(|count| *count > 0) {

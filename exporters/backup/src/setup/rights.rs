@@ -5,9 +5,11 @@ use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
+use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::setup::{Groups, Right};
 
 use crate::config::Config;
+use crate::source::permissions::GROUP;
 
 /// What the service needs on the host below `root`.
 pub(crate) fn needed(config: &Config, root: &Path) -> Vec<Right> {
@@ -20,15 +22,32 @@ pub(crate) fn needed(config: &Config, root: &Path) -> Vec<Right> {
     for (target, folder) in
         locations.filter(|(_, location)| location.starts_with('/') && !location.contains('\n'))
     {
+        // The advice for a closed folder then works without another restart.
+        if groups.id(GROUP).is_some() {
+            let why = "backups on this host can be opened to this group";
+            rights.push(Right::new(format!("SupplementaryGroups={GROUP}"), why));
+        }
         for group in closed_to_others(root, &folder)
             .into_iter()
             .filter_map(|id| groups.name(id))
+            .filter(|group| *group != GROUP)
         {
             let why = format!("this group may read {folder}, the backup {target}");
             rights.push(Right::new(format!("SupplementaryGroups={group}"), why));
         }
     }
+    for secret in secrets(config) {
+        rights.extend(secret.rights(root));
+    }
     rights
+}
+
+fn secrets(config: &Config) -> Vec<&SecretFile> {
+    let targets = config.targets.values();
+    let mut secrets = Vec::from_iter(targets.flat_map(|target| target.source.secrets()));
+    secrets.extend(config.pings.iter().map(|pings| &pings.key_file));
+    secrets.extend(config.coverage.iter().flat_map(|keys| &keys.kubeconfig));
+    secrets
 }
 
 /// The groups that may enter the folders on the way to `path` and read it, where not everybody may.
@@ -54,40 +73,9 @@ fn group_needed(mode: u32, group: u32, wanted: u32) -> Option<u32> {
     (!has(mode) && has(mode >> 3) && group != 0).then_some(group)
 }
 
-/// How the service gets a secret that only root may read. Other errors name their command
-/// themselves.
-pub(crate) fn hand_over(error: &str) -> Option<String> {
-    let file = error
-        .split_once("read /")
-        .and_then(|(_, rest)| rest.split_once(": denied"))
-        .map(|(file, _)| file);
-    let file = file.filter(|_| !error.contains('`'))?;
-    let name = file.rsplit('/').next().unwrap_or(file);
-    Some(format!(
-        "
-      Let systemd hand this file to the service: `sudo systemctl edit gjallarhorn-exporter`, and write
-        [Service]
-        LoadCredential={name}:/{file}
-      In the configuration, call it ${{CREDENTIALS_DIRECTORY}}/{name}, and run `setup` again."
-    ))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_secret_of_root_can_be_handed_over() {
-        let advice = hand_over("error  read /root/restic.key: denied: Permission denied").unwrap();
-        assert!(
-            advice.contains("LoadCredential=restic.key:/root/restic.key\n"),
-            "{advice}"
-        );
-        assert_eq!(
-            hand_over("read /srv/restic/config: denied: no; run `chgrp …`"),
-            None
-        );
-    }
 
     #[test]
     fn a_group_is_needed_where_it_may_read_and_others_may_not() {

@@ -12,14 +12,14 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use gjallarhorn_service::config::Size;
-use gjallarhorn_service::{Failure, bounded};
+use gjallarhorn_service::{Failure, FailureKind, bounded};
 use jiff::Timestamp;
 use nix::sys::statvfs::statvfs;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::dumps::Dumps;
-use super::{Method, Open, Paths, Source};
+use super::{Method, Open, Paths, Source, permissions};
 use crate::model::{Backup, Item, Outcome, Reading};
 use crate::parse::canary;
 use crate::parse::dated_name::DatedName;
@@ -141,19 +141,20 @@ struct Files {
     budget: Budget,
     folder: Folder,
     mount: Mount,
+    /// A part of the folder that may not be read.
+    denied: Option<String>,
     /// What a folder held when it was last read, when that was, and how long it took.
     last: Option<(Reading, gjallarhorn_service::Timestamp, Duration)>,
 }
 
 impl Source for Files {
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
-        let mut reading = match self.config.kind {
-            Kind::Marker => one(marker(&self.config.path)?),
-            Kind::Canary => one(canary(&self.config.path)?),
-            Kind::Folder | Kind::Tree => self
-                .folder(now)
-                .map_err(|failure| self.with_advice(failure))?,
+        let reading = match self.config.kind {
+            Kind::Marker => marker(&self.config.path).map(one),
+            Kind::Canary => canary(&self.config.path).map(one),
+            Kind::Folder | Kind::Tree => self.folder(now),
         };
+        let mut reading = reading.map_err(|failure| self.with_advice(failure))?;
         let path = &self.config.path;
         let disk = if path.is_dir() {
             path
@@ -174,6 +175,12 @@ impl Source for Files {
             free_bytes,
             ..reading
         })
+    }
+
+    fn denied(&self) -> Option<String> {
+        let part = self.denied.as_ref()?;
+        let advice = permissions::for_listing(&self.config.path);
+        Some(format!("{part}; {advice}"))
     }
 
     fn next_in(&self) -> Option<Duration> {
@@ -237,6 +244,7 @@ impl Files {
             budget: BUDGET,
             folder,
             mount: Mount::default(),
+            denied: None,
             last: None,
         }
     }
@@ -251,23 +259,28 @@ impl Files {
         }
         let began = gjallarhorn_service::Timestamp::now();
         let Config { kind, path, filter } = &self.config;
-        let reading = match kind {
+        let (reading, denied) = match kind {
             Kind::Folder => self.folder.read(path, filter, self.budget, now)?,
             _ => tree::read(path, filter.min_size, self.budget, now)?,
         };
+        self.denied = denied;
         let took = began.elapsed();
         self.last =
             (took >= SLOW).then(|| (reading.clone(), gjallarhorn_service::Timestamp::now(), took));
         Ok(reading)
     }
 
-    /// Says where a pattern belongs that was written into the path.
     fn with_advice(&self, failure: Failure) -> Failure {
-        match failure.is_absent() && self.config.location().contains(['*', '%']) {
-            true => failure.because(
+        let path = &self.config.path;
+        let is_folder = matches!(self.config.kind, Kind::Folder | Kind::Tree);
+        let has_pattern = self.config.location().contains(['*', '%']);
+        match failure.kind {
+            FailureKind::Denied if is_folder => failure.because(permissions::for_listing(path)),
+            FailureKind::Denied => failure.because(permissions::for_file(path)),
+            FailureKind::Absent if is_folder && has_pattern => failure.because(
                 "`newest-in` is the directory itself; write the pattern for its files as `name`",
             ),
-            false => failure,
+            _ => failure,
         }
     }
 }

@@ -46,6 +46,10 @@ impl Open for Config {
         })
     }
 
+    fn secrets(&self) -> Vec<&SecretFile> {
+        vec![&self.credentials_file]
+    }
+
     fn location(&self) -> String {
         self.server.trim_end_matches('/').to_owned()
     }

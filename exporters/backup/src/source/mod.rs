@@ -26,6 +26,7 @@ mod dumps;
 pub mod files;
 pub mod kopia;
 pub(crate) mod kubernetes;
+pub(crate) mod permissions;
 pub mod restic;
 pub mod runs;
 pub mod s3;
@@ -70,6 +71,11 @@ pub trait Source: Send {
         Volumes::default()
     }
 
+    /// A part that the last reading left out for lack of a permission, with the command that helps.
+    fn denied(&self) -> Option<String> {
+        None
+    }
+
     /// The time until the next reading, if that must be sooner than usual: asked after each
     /// reading, also after one that failed.
     fn next_in(&self) -> Option<Duration> {
@@ -108,6 +114,11 @@ pub(crate) trait Open {
     /// The kubeconfig with which it reads a cluster.
     fn kubeconfig(&self) -> Option<&SecretFile> {
         None
+    }
+
+    /// The secrets that it reads.
+    fn secrets(&self) -> Vec<&SecretFile> {
+        Vec::from_iter(self.kubeconfig())
     }
 
     /// How often it is read. `configured` is the key `interval`; a source that costs next to
@@ -262,6 +273,10 @@ impl SourceConfig {
 
     pub(crate) fn kubeconfig(&self) -> Option<&SecretFile> {
         self.config().kubeconfig()
+    }
+
+    pub(crate) fn secrets(&self) -> Vec<&SecretFile> {
+        self.config().secrets()
     }
 
     pub(crate) fn is_of_cluster(&self) -> bool {

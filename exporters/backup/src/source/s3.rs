@@ -88,6 +88,10 @@ impl Prefix {
 }
 
 impl Open for Config {
+    fn secrets(&self) -> Vec<&SecretFile> {
+        Vec::from_iter(&self.credentials_file)
+    }
+
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
         let Config {
             credentials_file,

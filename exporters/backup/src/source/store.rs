@@ -185,17 +185,12 @@ impl Folder {
             .collect()
     }
 
-    /// Adds to a denied reading the command that grants it. Restic gives the group the same rights
-    /// on new files as `config` has.
+    /// Adds to a denied reading the command that grants it.
     fn with_advice(&self, failure: Failure) -> Failure {
         if failure.kind != FailureKind::Denied {
             return failure;
         }
-        let folder = self.0.display();
-        failure.because(format!(
-            "a group of the exporter must be able to read the files; run `chgrp -R backup {folder} && \
-             chmod -R g+rX {folder} && chmod g+s {folder}/*/ {folder}/data/*/`"
-        ))
+        failure.because(super::permissions::for_repository(&self.0))
     }
 }
 

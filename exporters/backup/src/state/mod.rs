@@ -39,6 +39,8 @@ pub(crate) struct TargetState {
     pub(crate) free_bytes: Option<u64>,
     pub(crate) stores: BTreeMap<String, Result<(), String>>,
     pub(crate) incomplete: Option<String>,
+    /// A part that may not be read, with the command that helps.
+    pub(crate) denied: Option<String>,
     pub(crate) notes: Vec<String>,
     /// `None` if its source does not read back.
     pub(crate) read_back: Option<Arc<ReadBack>>,

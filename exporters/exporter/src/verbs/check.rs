@@ -7,15 +7,19 @@ use std::process::ExitCode;
 
 use gjallarhorn_service::failure::chain;
 
-use super::{FAILED, discover, print};
-use crate::assembly;
+use super::{FAILED, discover, print, service_status};
 use crate::cli::{DEFAULT_FILE, Options};
+use crate::config_file::ConfigFile;
 use crate::paths::Paths;
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
 
 pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> {
-    let settings = assembly::settings(options)?;
+    let (content, refusal) = ConfigFile::new(options, &paths.state).for_start()?;
+    if let Some(refusal) = refusal {
+        anyhow::bail!(refusal);
+    }
+    let settings = content.settings;
     let loaded = SeenRoles::load(&paths.state);
     let unreadable = loaded.as_ref().err().map(|failure| chain(failure));
     let seen = loaded.unwrap_or_else(|_| SeenRoles::none(&paths.state));
@@ -46,6 +50,23 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
         }
     }
     let _ = writeln!(text, "state: {}", state_folder(&paths.state));
+    if let Some(status) = service_status::ask(options, paths) {
+        if let Some(difference) = service_status::difference(&status, options, paths) {
+            let _ = writeln!(text, "{difference}");
+        }
+        well &= status.configuration.refusal.is_none();
+        // The service has other rights than this command.
+        for (role, errors) in &status.unread {
+            for unread in errors {
+                well &= !unread.is_denied;
+                let _ = writeln!(
+                    text,
+                    "{role}: the service cannot read all: {}",
+                    unread.error
+                );
+            }
+        }
+    }
     print(&text)?;
     Ok(if well {
         ExitCode::SUCCESS

@@ -9,7 +9,7 @@ use gjallarhorn_service::roles::Roles;
 use gjallarhorn_service::{Failure, Timestamp, runtime};
 
 use super::running::{self, Response};
-use super::{FAILED, print};
+use super::{FAILED, print, service_status};
 use crate::assembly::{self, Assembly};
 use crate::cli::Options;
 use crate::explanations::text;
@@ -29,6 +29,12 @@ pub(super) fn run(
 ) -> anyhow::Result<ExitCode> {
     let mut options = options.clone();
     options.roles.extend(role.map(str::to_owned));
+    // Also if the service does not run the role yet, so that the text below is from the file.
+    if let Some(status) = service_status::ask(&options, paths)
+        && let Some(difference) = service_status::difference(&status, &options, paths)
+    {
+        print(&format!("{difference}\n\n"))?;
+    }
     let response = if paths.root == Path::new("/") {
         ask_running(&options)
     } else {

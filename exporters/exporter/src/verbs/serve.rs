@@ -8,17 +8,18 @@ use gjallarhorn_service::http::{About, Listeners, Site, WebConfig};
 use gjallarhorn_service::program::Program;
 use gjallarhorn_service::worker::Worker;
 use gjallarhorn_service::{Failure, FailureKind, lock, runtime};
+use tokio::time::MissedTickBehavior;
 
-use crate::assembly;
 use crate::cli::Options;
-use crate::clients::Clients;
-use crate::explanations::Explanations;
+use crate::config_file::ConfigFile;
 use crate::manager::RoleManager;
 use crate::paths::Paths;
 use crate::registry::{self, COMBINED_PORT, ROLES};
+use crate::{assembly, status};
 
-/// How often roles that found nothing are checked again.
-const DISCOVERY_INTERVAL: Duration = Duration::from_secs(60);
+/// How often the configuration file is looked at. At every second look, the roles that found
+/// nothing are checked again.
+const LOOK_INTERVAL: Duration = Duration::from_secs(30);
 
 const ABOUT: About = About {
     name: "gjallarhorn-exporter",
@@ -31,10 +32,10 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
     // The port is opened first: if it is in use, no child process must have been started.
     let listeners = listeners(options)?;
     let web_config = WebConfig::find(options.web_config.as_deref())?;
-    let assembly = assembly::assemble(options, paths)?;
+    let (content, refusal) = ConfigFile::new(options, &paths.state).for_start()?;
+    let assembly = assembly::assemble_with(&content.settings, options, paths)?;
     runtime::block_on(async move {
-        let explanations = Explanations::of(&assembly.roles);
-        let manager = RoleManager::start(options, paths, assembly, Arc::clone(&explanations))?;
+        let manager = RoleManager::start(options, paths, assembly, content, refusal)?;
         let mut site = Site::new(ABOUT)
             .metrics(manager.roles().scrape())
             .ready(manager.roles().readiness());
@@ -53,40 +54,47 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
             .guard(|_| Ok(()));
         let site = site
             .route(members)
-            .route(explanations.route())
+            .route(Arc::clone(&manager.explanations).route())
+            .route(status::route(
+                Arc::clone(&manager.in_force),
+                Arc::clone(&manager.explanations),
+            ))
             .fallback(manager.roles().answers());
-        let clients = Clients::default();
-        clients.set(&manager.settings().allow_from);
-        let (guard, own) = (clients.clone(), listeners.addresses());
-        let site = site.guard(move |head| guard.admit(head, &own));
+        let clients = manager.clients.clone();
+        let own = listeners.addresses();
+        let site = site.guard(move |head| clients.admit(head, &own));
         // The lock is held while files are read and written. Only the threads for reload and
         // discovery take it, never the event loop.
         let manager = Arc::new(Mutex::new(manager));
-        discover_regularly(Arc::clone(&manager))?;
-        let reload = move || {
-            let mut manager = lock(&manager);
-            manager
-                .reload()
-                .inspect(|_| clients.set(&manager.settings().allow_from))
-        };
+        look_regularly(Arc::clone(&manager))?;
         Program::new(site, listeners)
             .web_config(web_config)
-            .reload(reload)
+            .reload(move || lock(&manager).reload())
             .run()
             .await
     })?;
     Ok(ExitCode::SUCCESS)
 }
 
-/// Starts a thread that regularly checks the roles that found nothing: a pool may be imported long
-/// after the start.
-fn discover_regularly(manager: Arc<Mutex<RoleManager>>) -> Result<(), Failure> {
-    let worker =
-        Worker::start("discovery", move |_| drop(lock(&manager).discover())).map_err(|error| {
-            Failure::new(FailureKind::Refused, "start", "the discovery thread").because(error)
-        })?;
+/// Starts a thread that applies a changed file, and checks the roles that found nothing: a pool may
+/// be imported long after the start.
+fn look_regularly(manager: Arc<Mutex<RoleManager>>) -> Result<(), Failure> {
+    let mut discovers = true;
+    let look = move |_| {
+        let mut manager = lock(&manager);
+        manager.look_at_file();
+        discovers = !discovers;
+        if discovers {
+            manager.discover();
+        }
+    };
+    let worker = Worker::start("discovery", look).map_err(|error| {
+        Failure::new(FailureKind::Refused, "start", "the discovery thread").because(error)
+    })?;
     tokio::spawn(async move {
-        let mut tick = tokio::time::interval(DISCOVERY_INTERVAL);
+        let mut tick = tokio::time::interval(LOOK_INTERVAL);
+        // Two looks must not follow each other at once.
+        tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         // The first tick comes at once, and the roles were just checked.
         tick.tick().await;
         loop {

@@ -4,6 +4,7 @@ use std::fs::Metadata;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
+use gjallarhorn_service::FailureKind;
 use gjallarhorn_service::failure::chain;
 use jiff::{SignedDuration, Timestamp};
 
@@ -34,6 +35,8 @@ pub(super) struct Contents {
     dumps: Vec<(String, u64, Timestamp)>,
     /// Why some are missing here.
     unread: Option<String>,
+    /// A part that may not be read.
+    pub(super) denied: Option<String>,
     /// The newest time of anything in it. That of a folder moves whenever a file is created in it.
     written: Timestamp,
     /// When something in it was last created, also if it was given an old time.
@@ -63,10 +66,19 @@ impl Contents {
                 contents.add_file(&entry.file_name().to_string_lossy(), metadata, is_at_top);
             }
         });
-        Contents {
-            unread: unread.unwrap_or_else(|failure| Some(chain(&failure))),
-            ..contents
+        match unread {
+            Ok(left_out) => {
+                contents.unread = left_out.why;
+                contents.denied = left_out.denied;
+            }
+            Err(failure) => {
+                contents.unread = Some(chain(&failure));
+                if failure.kind == FailureKind::Denied {
+                    contents.denied.clone_from(&contents.unread);
+                }
+            }
         }
+        contents
     }
 
     fn add_times(&mut self, metadata: &Metadata) {

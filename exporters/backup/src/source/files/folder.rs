@@ -57,16 +57,17 @@ impl Folder {
         }
     }
 
+    /// The text names a part that may not be read.
     pub(super) fn read(
         &mut self,
         path: &Path,
         filter: &Filter,
         budget: Budget,
         now: Timestamp,
-    ) -> Result<Reading, Failure> {
+    ) -> Result<(Reading, Option<String>), Failure> {
         let zone = TimeZone::system();
         let (mut entries, mut others, mut is_excerpt) = (Vec::new(), Vec::new(), false);
-        let incomplete = walk(path, false, budget, |entry, metadata| {
+        let left_out = walk(path, false, budget, |entry, metadata| {
             let name = entry.file_name().to_string_lossy().into_owned();
             let period = filter.period(&name, metadata, &zone);
             let finished = period.flatten().map_or_else(
@@ -115,17 +116,17 @@ impl Folder {
                 .first()
                 .and_then(|newest| self.contents.get(&newest.name)?.note(&newest.name)),
         );
-        for item in reading
-            .items
-            .values_mut()
-            .filter(|_| is_excerpt || incomplete.is_some())
-        {
-            (item.is_excerpt, item.count) = (true, None);
+        if is_excerpt || left_out.why.is_some() {
+            for item in reading.items.values_mut() {
+                item.is_excerpt = true;
+                item.count = None;
+            }
         }
-        Ok(Reading {
-            incomplete,
-            ..reading
-        })
+        reading.incomplete = left_out.why;
+        // The newest backup shows how the job writes them now.
+        let newest = folders.first().and_then(|one| self.contents.get(&one.name));
+        let in_newest = newest.and_then(|contents| contents.denied.clone());
+        Ok((reading, left_out.denied.or(in_newest)))
     }
 
     /// Looks into folders, newest first. Those that were left for lack of time have their turn at

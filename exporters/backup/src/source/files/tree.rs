@@ -11,16 +11,17 @@ use super::walk::{Budget, walk};
 use crate::model::{Backup, FAST_CLOCK, Item, Outcome, Reading};
 use crate::parse::file_name::{is_companion, is_unfinished};
 
-/// Reads a tree. The reading is blank if it has no file at all.
+/// Reads a tree. The reading is blank if it has no file at all. The text names a part that may not
+/// be read.
 pub(super) fn read(
     folder: &Path,
     min_size: u64,
     budget: Budget,
     now: Timestamp,
-) -> Result<Reading, Failure> {
+) -> Result<(Reading, Option<String>), Failure> {
     let (mut newest, mut ahead, mut size, mut files, mut is_blank) =
         (None, None, 0_u64, 0_u64, true);
-    let incomplete = walk(folder, true, budget, |entry, metadata| {
+    let left_out = walk(folder, true, budget, |entry, metadata| {
         is_blank &= metadata.is_dir();
         if !metadata.is_file() || metadata.len() < min_size {
             return;
@@ -41,7 +42,7 @@ pub(super) fn read(
             false => newest = Some(time),
         }
     })?;
-    let is_whole = incomplete.is_none();
+    let is_whole = left_out.why.is_none();
     let (size, files) = (is_whole.then_some(size), is_whole.then_some(files));
     // If all are dated ahead, a clock is wrong, and the model says so.
     let time = newest.or(ahead.as_ref().map(|(time, _)| *time));
@@ -59,10 +60,11 @@ pub(super) fn read(
     let notes = ahead
         .iter()
         .map(|(time, path)| format!("Left out, because it is dated {time}: {}", path.display()));
-    Ok(Reading {
+    let reading = Reading {
         is_blank: is_blank && is_whole,
         notes: notes.collect(),
-        incomplete,
+        incomplete: left_out.why,
         ..Reading::of_one(item)
-    })
+    };
+    Ok((reading, left_out.denied))
 }

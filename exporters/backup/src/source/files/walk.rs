@@ -16,6 +16,24 @@ pub(super) struct Budget {
     pub(super) time: Duration,
 }
 
+/// What was left out.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct LeftOut {
+    /// The last part, and why.
+    pub(super) why: Option<String>,
+    /// The last part for which a permission was missing.
+    pub(super) denied: Option<String>,
+}
+
+impl LeftOut {
+    fn add(&mut self, folder: &Path, error: &io::Error) {
+        self.why = Some(format!("{}: {error}", folder.display()));
+        if error.kind() == io::ErrorKind::PermissionDenied {
+            self.denied.clone_from(&self.why);
+        }
+    }
+}
+
 /// The time is looked at after so many entries.
 const BETWEEN_LOOKS: usize = 256;
 /// So many folders may wait to be read.
@@ -24,8 +42,7 @@ const MOST_FOLDERS: usize = 20_000;
 const NOT_OURS: &str = "lost+found";
 
 /// Calls `visit` with everything in `folder`, and in all folders below it if `recursive`. What it
-/// is called with is no link: a link has the time of nothing. Says what was left out; `None` if
-/// that is nothing.
+/// is called with is no link: a link has the time of nothing.
 ///
 /// Folders that changed last are read first. If there is not enough time for all, the newest file
 /// is most likely in them.
@@ -37,9 +54,10 @@ pub(super) fn walk(
     recursive: bool,
     budget: Budget,
     mut visit: impl FnMut(&DirEntry, &Metadata),
-) -> Result<Option<String>, Failure> {
+) -> Result<LeftOut, Failure> {
     let began = Timestamp::now();
-    let (mut seen, mut left_out) = (0, None);
+    let mut seen = 0;
+    let mut left_out = LeftOut::default();
     let mut folders = BinaryHeap::from([(UNIX_EPOCH, folder.to_owned())]);
     while let Some((_, current)) = folders.pop() {
         let entries = match fs::read_dir(&current) {
@@ -50,7 +68,7 @@ pub(super) fn walk(
                 continue;
             }
             Err(error) => {
-                left_out = Some(format!("{}: {error}", current.display()));
+                left_out.add(&current, &error);
                 continue;
             }
             Ok(entries) => entries,
@@ -59,10 +77,9 @@ pub(super) fn walk(
             if seen == budget.entries
                 || (seen % BETWEEN_LOOKS == 0 && began.elapsed() >= budget.time)
             {
-                return Ok(Some(format!(
-                    "stopped after {seen} files and {} s",
-                    began.elapsed().as_secs()
-                )));
+                let seconds = began.elapsed().as_secs();
+                left_out.why = Some(format!("stopped after {seen} files and {seconds} s"));
+                return Ok(left_out);
             }
             seen += 1;
             match entry.and_then(look) {
@@ -71,12 +88,12 @@ pub(super) fn walk(
                     if folders.len() < MOST_FOLDERS {
                         folders.push((changed(&metadata), entry.path()));
                     } else {
-                        left_out = Some(format!("{}: too many directories", current.display()));
+                        left_out.why = Some(format!("{}: too many directories", current.display()));
                     }
                 }
                 Ok(Some((entry, metadata))) => visit(&entry, &metadata),
                 Ok(None) => {}
-                Err(error) => left_out = Some(format!("{}: {error}", current.display())),
+                Err(error) => left_out.add(&current, &error),
             }
         }
     }

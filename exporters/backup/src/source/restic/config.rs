@@ -101,6 +101,11 @@ impl Open for Config {
         Box::new(Restic::new(self.clone(), store, paths))
     }
 
+    fn secrets(&self) -> Vec<&SecretFile> {
+        let files = [&self.keys.password_file, &self.keys.credentials_file];
+        files.into_iter().flatten().collect()
+    }
+
     fn location(&self) -> String {
         self.keys.repository.to_string()
     }

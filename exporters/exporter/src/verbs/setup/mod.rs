@@ -22,13 +22,16 @@ use gjallarhorn_setup::plan::{self, File, Kind};
 use gjallarhorn_setup::{apply, show};
 use nix::unistd::geteuid;
 
-use super::discover;
-use crate::assembly;
+use super::{discover, service_status};
 use crate::cli::{DEFAULT_FILE, Options, SetupFlags};
+use crate::config_file::ConfigFile;
 use crate::paths::Paths;
 use crate::registry::{ROLES, Settings};
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
+
+const NOT_READY: &str =
+    "\nThis host is not ready. Correct what is listed above, and run `setup` again.\n";
 
 pub(super) fn run(
     options: &Options,
@@ -36,7 +39,14 @@ pub(super) fn run(
     flags: &SetupFlags,
 ) -> anyhow::Result<ExitCode> {
     check_host(paths, flags)?;
-    let settings = assembly::settings(options)?;
+    let config_file = ConfigFile::new(options, &paths.state);
+    let (content, refusal) = config_file.for_start()?;
+    if let Some(refusal) = refusal
+        && !flags.undo
+    {
+        bail!("nothing was changed: {refusal}");
+    }
+    let settings = content.settings;
     let seen = SeenRoles::load(&paths.state).unwrap_or_else(|_| SeenRoles::none(&paths.state));
     let candidates = selection::candidates(options, &settings, paths, &seen);
     let setup = &mut Setup {
@@ -48,6 +58,11 @@ pub(super) fn run(
         input: &mut io::stdin().lock(),
         output: &mut io::stdout(),
     };
+    if let Some(status) = service_status::ask(options, paths)
+        && let Some(difference) = service_status::difference(&status, options, paths)
+    {
+        setup.print(&format!("{difference}\n\n"))?;
+    }
     let file = options
         .config_file()
         .unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
@@ -64,7 +79,7 @@ pub(super) fn run(
     }
     if flags.dry_run {
         setup.print(&if is_done {
-            "\nNothing has to be changed.\n".into()
+            format!("\n{}\n", show::NOTHING_TO_CHANGE)
         } else {
             commands(&steps)
         })?;
@@ -79,15 +94,29 @@ pub(super) fn run(
         .iter()
         .chain([&Step::DeleteEmptyFolder(paths.root.join(drop_in::FOLDER))])
         .try_for_each(Step::apply)?;
-    if is_done && service::is_serving(options) {
-        setup.print("\nNothing had to be changed. The service is running.\n")?;
-    } else {
-        service::restart(options)?;
-        setup.print("\nThe service was restarted and is running.\n")?;
+    // The file may be empty now, on purpose.
+    if flags.undo {
+        config_file.forget();
     }
-    setup.print(&service::report(options, &candidates))?;
-    if !flags.undo {
+    // Only a start gives the service new groups, and new copies of its secrets.
+    service::restart(options)?;
+    let changed = if is_done {
+        "Nothing had to be changed. "
+    } else {
+        ""
+    };
+    setup.print(&format!(
+        "\n{changed}The service was restarted and is running.\n"
+    ))?;
+    let (report, is_ready) = service::report(options);
+    setup.print(&report)?;
+    if flags.undo {
+        return Ok(ExitCode::SUCCESS);
+    }
+    if is_ready {
         setup.print(&service::scrape_job(options, &paths.root))?;
+    } else {
+        setup.print(NOT_READY)?;
     }
     Ok(ExitCode::SUCCESS)
 }

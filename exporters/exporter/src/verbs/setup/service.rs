@@ -1,6 +1,5 @@
 //! The service of systemd: restarts it, waits for it, and says what it reads.
 
-use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -8,16 +7,14 @@ use anyhow::{Context as _, anyhow, bail};
 use gjallarhorn_service::bounded;
 use gjallarhorn_setup::system::{self, systemctl};
 
-use super::super::running::{self, Response};
+use super::super::{running, service_status};
 use crate::cli::Options;
-use crate::registry::{COMBINED_PORT, Kind};
-use crate::selection::Candidate;
+use crate::registry::COMBINED_PORT;
+use crate::status::Status;
 
 pub(super) const UNIT: &str = "gjallarhorn-exporter.service";
 /// How many seconds the service may take until it has read every source once.
 const READY: u64 = 60;
-/// So many errors of a role are shown.
-const MOST_ERRORS: usize = 3;
 /// Where the package puts the alert rules.
 const RULES: &str = "/usr/share/gjallarhorn-exporter/rules";
 const WITHOUT_PACKAGE: &str = "which `gjallarhorn-exporter rules FOLDER` writes";
@@ -47,7 +44,7 @@ pub(super) fn restart(options: &Options) -> anyhow::Result<()> {
 }
 
 /// Whether the service answers and has read every source once.
-pub(super) fn is_serving(options: &Options) -> bool {
+fn is_serving(options: &Options) -> bool {
     running::ask(options, &address(options), "/-/ready")
         .is_some_and(|response| response.status == 200)
 }
@@ -61,59 +58,34 @@ fn address(options: &Options) -> String {
         .unwrap_or_else(|| format!(":{COMBINED_PORT}"))
 }
 
-/// Which roles may read everything, and what the others may not read.
-pub(super) fn report(options: &Options, candidates: &[Candidate]) -> String {
-    let ask = |kind: &Kind| {
-        running::ask(
-            options,
-            &address(options),
-            &format!("/explain/{}", kind.name),
-        )
-    };
-    candidates
-        .iter()
-        .map(|candidate| report_of(candidate, ask(candidate.kind)))
-        .collect()
-}
-
-/// The lines of one role, from the service's response to `/explain/ROLE`.
-fn report_of(candidate: &Candidate, response: Option<Response>) -> String {
-    let Kind {
-        name: role, advice, ..
-    } = candidate.kind;
-    let more = format!("`gjallarhorn-exporter explain {role}` says more");
-    let explanation = match response {
-        Some(Response {
-            status: 200, body, ..
-        }) => body,
-        // In both cases the role does not run on this host.
-        Some(Response { status: 404, .. }) => return String::new(),
-        None if !candidate.runs() => return String::new(),
-        _ => {
-            return format!(
-                "  {role}: did not answer, so its permissions were not checked. {more}\n"
-            );
-        }
-    };
-    let denied = denied(&explanation);
-    if denied.is_empty() {
-        return format!("  {role}: may read everything it needs\n");
+/// What each role of the service has read, and whether that is everything.
+pub(super) fn report(options: &Options) -> (String, bool) {
+    let address = address(options);
+    // Some sources are read only at a scrape.
+    let _ = running::ask(options, &address, "/metrics");
+    match service_status::at(options, &address) {
+        Some(status) => report_of(&status),
+        None => (
+            format!("  It does not say what it reads. Its log: journalctl -u {UNIT} -n 20\n"),
+            false,
+        ),
     }
-    let mut text = format!("  {role}: may not read everything. {more}\n");
-    denied
-        .iter()
-        .for_each(|line| _ = writeln!(text, "    {line}{}", advice(line).unwrap_or_default()));
-    text
 }
 
-/// The errors of missing rights in the text of `explain`, each once, and not more than a few.
-fn denied(explanation: &str) -> BTreeSet<&str> {
-    explanation
-        .lines()
-        .map(str::trim)
-        .filter(|line| line.contains(": denied"))
-        .take(MOST_ERRORS)
-        .collect()
+fn report_of(status: &Status) -> (String, bool) {
+    let mut text = String::new();
+    for (role, errors) in &status.unread {
+        let _ = if errors.is_empty() {
+            writeln!(text, "  {role}: may read everything it needs")
+        } else {
+            let more = format!("`gjallarhorn-exporter explain {role}` says more");
+            writeln!(text, "  {role}: cannot read everything. {more}")
+        };
+        for unread in errors {
+            let _ = writeln!(text, "    {}", unread.error);
+        }
+    }
+    (text, status.unread.values().all(Vec::is_empty))
 }
 
 /// What to add to Prometheus.
@@ -157,56 +129,19 @@ Its `rule_files:` need the alert rules, {rules}
 
 #[cfg(test)]
 mod tests {
-    use gjallarhorn_service::{Failure, FailureKind};
+    use gjallarhorn_service::role::Unread;
 
     use super::*;
 
     #[test]
-    fn a_role_that_does_not_answer_is_named_and_one_that_does_not_run_is_not() {
-        let kind = crate::registry::by_name("pi").unwrap();
-        let pi = &Candidate {
-            kind,
-            found: Ok(String::new()),
-            expected: false,
-        };
-        let report = |status: Option<u16>| {
-            report_of(
-                pi,
-                status.map(|status| Response {
-                    address: String::new(),
-                    status,
-                    body: String::new(),
-                }),
-            )
-        };
-        assert_eq!(report(Some(200)), "  pi: may read everything it needs\n");
-        assert_eq!(report(Some(404)), "");
-        for status in [Some(503), None] {
-            assert!(
-                report(status).starts_with("  pi: did not answer"),
-                "{status:?}"
-            );
-        }
-        let absent = Failure::new(FailureKind::Absent, "find", "a Raspberry Pi");
-        assert_eq!(
-            report_of(
-                &Candidate {
-                    kind,
-                    found: Err(absent),
-                    expected: false
-                },
-                None
-            ),
-            ""
-        );
-    }
-
-    #[test]
-    fn missing_rights_are_found_in_an_explanation() {
-        let text = "quorum\n  files  denied, never read\n    read /x: denied: no; run `y`\n    read /x: denied: no; run `y`\n";
-        assert_eq!(
-            denied(text),
-            BTreeSet::from(["read /x: denied: no; run `y`"])
-        );
+    fn a_host_is_ready_only_if_every_role_has_read_everything() {
+        let mut status = Status::default();
+        status.unread.insert("pi".to_owned(), Vec::new());
+        let ready = "  pi: may read everything it needs\n".to_owned();
+        assert_eq!(report_of(&status), (ready, true));
+        let unread = vec![Unread::denied("copy: /srv/copy/postgres".to_owned())];
+        status.unread.insert("backup".to_owned(), unread);
+        let (text, is_ready) = report_of(&status);
+        assert!(!is_ready && text.contains("\n    copy: /srv/copy/postgres\n"));
     }
 }

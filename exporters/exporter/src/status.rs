@@ -1,0 +1,54 @@
+//! `GET /v1/status`: which configuration the running service has, and what its roles cannot read.
+//! `check`, `explain` and `setup` ask for it, because the file and root's rights prove neither.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex};
+
+use gjallarhorn_service::http::{Answer, Route};
+use gjallarhorn_service::role::Unread;
+use gjallarhorn_service::{Timestamp, lock};
+use serde::{Deserialize, Serialize};
+
+use crate::explanations::Explanations;
+
+pub(crate) const PATH: &str = "/v1/status";
+/// So many errors of a role are listed.
+const MOST_ERRORS: usize = 10;
+
+/// The body.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Status {
+    pub(crate) configuration: InForce,
+    /// Has each running role.
+    pub(crate) unread: BTreeMap<String, Vec<Unread>>,
+}
+
+/// The configuration with which the service runs.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct InForce {
+    pub(crate) file: PathBuf,
+    /// Of its text.
+    pub(crate) hash: u64,
+    /// Why the service did not accept the file when it last tried.
+    pub(crate) refusal: Option<String>,
+}
+
+pub(crate) fn route(in_force: Arc<Mutex<InForce>>, running: Arc<Explanations>) -> Route {
+    Route::get(PATH, move |_| {
+        let mut status = Status {
+            configuration: lock(&in_force).clone(),
+            ..Status::default()
+        };
+        for role in running.roles() {
+            let mut unread = role.unread(Timestamp::now());
+            // Several sources may fail at the same file.
+            unread.sort();
+            unread.dedup();
+            unread.truncate(MOST_ERRORS);
+            status.unread.insert(role.name().to_owned(), unread);
+        }
+        let body = serde_json::to_string(&status).unwrap_or_default();
+        std::future::ready(Answer::json(200, body))
+    })
+}
