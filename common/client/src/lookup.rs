@@ -11,15 +11,35 @@ use crate::blocking::LOOKUPS;
 /// Asks the system's resolver, and blocks.
 ///
 /// The resolver of musl fails if the DNS server has an IPv4 address but gives no answer about IPv6.
-/// dnsmasq does that for a local name if it has no upstream server. So after a failure the resolver
-/// is asked for IPv4 alone, and then Avahi.
+/// dnsmasq does that for a local name if it has no upstream server. It also gives up if a search
+/// domain answers "no such record", as signed zones at Cloudflare do, and a pod tries those first.
+/// So after a failure the resolver is asked for IPv4 alone, then without the search domains, and
+/// then Avahi.
 ///
 /// # Errors
 /// That of the first lookup.
 pub fn addresses(host: &str, port: u16) -> io::Result<Vec<SocketAddr>> {
-    let multicast = || Some(vec![SocketAddr::from((avahi::address(host)?, port))]);
-    let found = (host, port).to_socket_addrs().map(Vec::from_iter);
-    found.or_else(|error| ipv4(host, port).ok().or_else(multicast).ok_or(error))
+    let error = match (host, port).to_socket_addrs() {
+        Ok(found) => return Ok(found.collect()),
+        Err(error) => error,
+    };
+    if let Ok(found) = ipv4(host, port) {
+        return Ok(found);
+    }
+    // A name without a dot is meant for the search domains.
+    if host.contains('.')
+        && !host.ends_with('.')
+        && let Ok(found) = addresses_of_absolute(&format!("{host}."), port)
+    {
+        return Ok(found);
+    }
+    let address = avahi::address(host).ok_or(error)?;
+    Ok(vec![SocketAddr::from((address, port))])
+}
+
+fn addresses_of_absolute(name: &str, port: u16) -> io::Result<Vec<SocketAddr>> {
+    let found = (name, port).to_socket_addrs().map(Vec::from_iter);
+    found.or_else(|_| ipv4(name, port))
 }
 
 /// The same on another thread.
