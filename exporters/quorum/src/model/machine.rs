@@ -35,25 +35,19 @@ impl Machine {
         self.snap.or_else(|| self.node.as_ref()?.version)
     }
 
-    /// The keys of the labels that contradict what it does. The control plane runs pods too, so it
-    /// may be called both.
+    /// The keys of the labels that contradict what it does.
     #[must_use]
     pub fn wrong_labels(&self) -> Vec<&'static str> {
         let Some(node) = &self.node else {
             return Vec::new();
         };
-        let is_called_both = node
-            .control_plane_labels
-            .iter()
-            .any(|key| !key.contains("microk8s"));
-        let is_wrong = |key: &&str| *key == MICROK8S_WORKER || !is_called_both;
         match self.duty {
-            Duty::ControlPlane => node
-                .worker_labels
-                .iter()
-                .copied()
-                .filter(is_wrong)
-                .collect(),
+            // The control plane runs pods too, so people call it a worker. MicroK8s' own label
+            // means a node without the control plane.
+            Duty::ControlPlane => {
+                let labels = node.worker_labels.iter().copied();
+                labels.filter(|key| *key == MICROK8S_WORKER).collect()
+            }
             Duty::Worker => node.control_plane_labels.clone(),
             Duty::NoMember | Duty::LeftOver => Vec::new(),
         }

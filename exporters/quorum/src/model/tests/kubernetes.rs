@@ -337,10 +337,7 @@ fn a_label_is_wrong_if_it_contradicts_what_the_node_does() {
         .iter()
         .map(|machine| machine.wrong_labels())
         .collect();
-    assert_eq!(
-        wrong,
-        [vec![worker], vec![], vec![MICROK8S_WORKER], vec![master]]
-    );
+    assert_eq!(wrong, [vec![], vec![], vec![MICROK8S_WORKER], vec![master]]);
     assert_eq!(
         status.workers,
         ["pi-w"],
