@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::names::{AlertKey, GroupId, TargetName};
+use crate::policy::Severity;
 
 /// One decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +18,21 @@ pub struct Decision {
     pub alerts: Vec<AlertKey>,
     /// Why, for people. Never empty.
     pub reason: String,
+}
+
+/// The ledger stores reasons as text, and its readers look for these parts in the rows of all
+/// releases.
+impl Decision {
+    /// Stands before the subject, in the reason of [`DecisionKind::Opened`].
+    pub const BEGINS: &str = " begins: ";
+    /// Stands behind the host, in the subject that announces a maintenance.
+    pub const MAINTENANCE: &str = ": maintenance until ";
+
+    /// The end of the reason for an alert that begins to fire in a group of this severity.
+    #[must_use]
+    pub fn end_for(severity: Severity) -> String {
+        format!(" ({})", severity.as_str())
+    }
 }
 
 /// The kinds of decisions.

@@ -8,7 +8,7 @@ use super::resolution::by_webhook::Reading;
 use super::resolution::transitions::Transitions;
 use super::returns::QuietReturns;
 use super::{Context, ReceivedWebhook};
-use crate::decision::DecisionKind;
+use crate::decision::{Decision, DecisionKind};
 use crate::describe;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
@@ -298,7 +298,12 @@ impl GroupUpdate<'_, '_> {
     fn log_changes(&mut self, group: &Group, changes: Changes, transitions: &Transitions) {
         let log = &mut self.context.log;
         if changes.opened {
-            let reason = format!("episode {} begins: {}", group.episode, group.subject);
+            let reason = format!(
+                "episode {}{}{}",
+                group.episode,
+                Decision::BEGINS,
+                group.subject
+            );
             log.record(DecisionKind::Opened, reason).group(self.id);
         }
         if changes.alerts.is_empty() && transitions.is_empty() {
@@ -314,7 +319,7 @@ impl GroupUpdate<'_, '_> {
             // The history takes the severity of an episode from here.
             let is_start = matches!(kind, DecisionKind::Fired | DecisionKind::Refired);
             let severity = if is_start {
-                format!(" ({})", group.severity().as_str())
+                Decision::end_for(group.severity())
             } else {
                 String::new()
             };

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use super::{Context, ReceivedWebhook};
-use crate::decision::DecisionKind;
+use crate::decision::{Decision, DecisionKind};
 use crate::ending::Ending;
 use crate::fault::{Fault, Part};
 use crate::labels::packed::to_labels;
@@ -138,7 +138,10 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
         name: "Maintenance",
         severity: Severity::Info,
         about: format!("maintenance/{host}"),
-        summary: format!("{host}: maintenance until {until}, its alerts are held back"),
+        summary: format!(
+            "{host}{}{until}, its alerts are held back",
+            Decision::MAINTENANCE
+        ),
         action: format!(
             "If nobody works on it, end this with `gjallarhorn-router maintenance {host} 0s`"
         ),

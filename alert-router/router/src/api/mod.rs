@@ -25,6 +25,23 @@ pub(crate) fn command_limits() -> Settings {
     }
 }
 
+/// A server has answered a command with another status than 200.
+#[derive(Debug, thiserror::Error)]
+#[error("{url} answers with status {status}{advice}")]
+pub(crate) struct WrongStatus {
+    pub(crate) url: String,
+    pub(crate) status: u16,
+    /// Empty, or begins with a full stop.
+    pub(crate) advice: String,
+}
+
+impl WrongStatus {
+    /// The status, if that is what an error is about.
+    pub(crate) fn of(error: &anyhow::Error) -> Option<u16> {
+        error.downcast_ref::<Self>().map(|wrong| wrong.status)
+    }
+}
+
 /// What a question to a server shows about it.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Asked<T> {

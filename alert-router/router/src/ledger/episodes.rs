@@ -138,7 +138,7 @@ fn severity(
     let is_named = |severity: &Severity| {
         reasons
             .iter()
-            .any(|reason| reason.ends_with(&format!("({})", severity.as_str())))
+            .any(|reason| reason.ends_with(&gjallarhorn_engine::Decision::end_for(*severity)))
     };
     Ok([Severity::Critical, Severity::Warning, Severity::Info]
         .into_iter()
@@ -245,8 +245,10 @@ pub fn troubles(directory: &Path) -> Result<Vec<Trouble>, LedgerError> {
     for opened in Opened::newest(&connection, i64::MAX, MAX_TRIED)? {
         let next = next(&connection, &opened.group, opened.seq)?;
         let severity = severity(&connection, &opened, next)?;
-        let is_info =
-            severity == Some(Severity::Info) || opened.reason.contains(": maintenance until ");
+        let is_info = severity == Some(Severity::Info)
+            || opened
+                .reason
+                .contains(gjallarhorn_engine::Decision::MAINTENANCE);
         let Some((place, _)) = opened
             .text()
             .and_then(|text| text.split_once(": "))

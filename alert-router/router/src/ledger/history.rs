@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
+use gjallarhorn_engine::Decision;
 use rusqlite::{Connection, Row};
 
 use super::{LedgerError, open};
@@ -128,13 +129,16 @@ impl Opened {
 
     /// What began. Older versions did not write it.
     pub(super) fn text(&self) -> Option<&str> {
-        self.reason.split_once(" begins: ").map(|(_, text)| text)
+        self.reason
+            .split_once(Decision::BEGINS)
+            .map(|(_, text)| text)
     }
 
     pub(super) fn episode(&self, connection: &Connection) -> rusqlite::Result<Episode> {
         let (seq, group) = (self.seq, &self.group);
         let next = next(connection, group, seq)?;
         let alerts = alerts(connection, seq)?;
+        let attempts = attempts(connection, group, seq, next)?;
         let (standing, since_ms) = standing(connection, group, seq, next)?;
         Ok(Episode {
             seq,
@@ -148,7 +152,7 @@ impl Opened {
                 str::to_owned,
             ),
             alerts,
-            messages: messages(connection, group, seq, next)?,
+            messages: attempts.iter().map(Attempt::message).collect(),
         })
     }
 }
@@ -227,12 +231,25 @@ fn alerts(connection: &Connection, seq: i64) -> rusqlite::Result<BTreeSet<String
         .collect()
 }
 
-fn messages(
+/// The attempts behind the messages of an episode.
+pub(crate) fn attempts_of(
+    directory: &Path,
+    episode: &Episode,
+) -> Result<Vec<Attempt>, LedgerError> {
+    let connection = open(directory)?;
+    let Some(opened) = Opened::newest(&connection, episode.seq + 1, 1)?.pop() else {
+        return Ok(Vec::new());
+    };
+    let next = next(&connection, &opened.group, opened.seq)?;
+    Ok(attempts(&connection, &opened.group, opened.seq, next)?)
+}
+
+fn attempts(
     connection: &Connection,
     group: &str,
     seq: i64,
     next: i64,
-) -> rusqlite::Result<Vec<Message>> {
+) -> rusqlite::Result<Vec<Attempt>> {
     let sql = format!(
         "SELECT a.at_ms, a.target, a.what, a.outcome, a.detail FROM decision d JOIN attempt a ON a.seq = d.seq
          WHERE d.grp = ?1 AND d.seq >= ?2 AND d.seq < ?3 AND d.what = 'Started'
@@ -240,25 +257,47 @@ fn messages(
     );
     connection
         .prepare_cached(&sql)?
-        .query_map((group, seq, next, PREVIEW), message)?
+        .query_map((group, seq, next, PREVIEW), Attempt::read)?
         .collect()
 }
 
-fn message(row: &Row<'_>) -> rusqlite::Result<Message> {
-    let (target, what): (String, String) = (row.get(1)?, row.get(2)?);
-    let outcome: Option<String> = row.get(3)?;
-    let detail = row
-        .get::<_, Option<String>>(4)?
-        .filter(|detail| !detail.is_empty());
-    let failure = match outcome.as_deref() {
-        Some("delivered") => String::new(),
-        Some(outcome) => format!(", failed ({})", detail.as_deref().unwrap_or(outcome)),
-        None => ", no answer yet".into(),
-    };
-    Ok(Message {
-        at_ms: row.get(0)?,
-        text: format!("{target}: {what}{failure}"),
-    })
+/// An attempt to send a message.
+pub(crate) struct Attempt {
+    at_ms: i64,
+    pub(crate) target: String,
+    what: String,
+    /// `None` until the target has answered.
+    pub(crate) outcome: Option<Result<(), String>>,
+}
+
+impl Attempt {
+    fn read(row: &Row<'_>) -> rusqlite::Result<Attempt> {
+        let outcome: Option<String> = row.get(3)?;
+        let detail: Option<String> = row.get(4)?;
+        let outcome = outcome.map(|outcome| match detail {
+            _ if outcome == "delivered" => Ok(()),
+            Some(detail) if !detail.is_empty() => Err(detail),
+            _ => Err(outcome),
+        });
+        Ok(Attempt {
+            at_ms: row.get(0)?,
+            target: row.get(1)?,
+            what: row.get(2)?,
+            outcome,
+        })
+    }
+
+    pub(crate) fn message(&self) -> Message {
+        let failure = match &self.outcome {
+            Some(Ok(())) => String::new(),
+            Some(Err(why)) => format!(", failed ({why})"),
+            None => ", no answer yet".into(),
+        };
+        Message {
+            at_ms: self.at_ms,
+            text: format!("{}: {}{failure}", self.target, self.what),
+        }
+    }
 }
 
 /// The alerts that began to fire most often after `since_ms`.
@@ -311,7 +350,7 @@ impl Episode {
     #[must_use]
     pub fn is_maintenance(&self) -> bool {
         // The router's own alerts come with no webhook, so the ledger has no name of them.
-        self.alerts.is_empty() && self.text.contains(": maintenance until ")
+        self.alerts.is_empty() && self.text.contains(Decision::MAINTENANCE)
     }
 
     /// Its messages and gaps, the oldest first.

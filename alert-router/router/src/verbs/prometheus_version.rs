@@ -1,10 +1,12 @@
-//! Whether a Prometheus can load the rules.
+//! Whether a Prometheus can load the rules, and an Alertmanager what `setup` writes.
 
+use crate::api::WrongStatus;
 use crate::api::prometheus_pages::Build;
 
 /// 2.38 is the first release with the template function `toTime`. An older one refuses a rule file
 /// that uses it.
 const OLDEST_MINOR: u32 = 38;
+const SYSTEMS: &str = "Debian 12, Ubuntu 24.04 and Raspberry Pi OS 12 have such a version. An older system can still run the exporter";
 /// A path of the API that came with the same release.
 pub(super) const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
 
@@ -36,17 +38,27 @@ pub(super) fn too_old(version: &str) -> Option<String> {
 
 /// The same by the error of a request for [`FORMAT_QUERY`].
 pub(super) fn too_old_by(error: &anyhow::Error) -> Option<String> {
-    let is_unknown_path = ["status 404", "status 405"]
-        .iter()
-        .any(|status| error.to_string().contains(status));
-    is_unknown_path.then(|| advice("This Prometheus"))
+    match WrongStatus::of(error) {
+        Some(404 | 405) => Some(advice("This Prometheus")),
+        _ => None,
+    }
 }
 
 fn advice(which: &str) -> String {
     format!(
-        "{which} is too old: the alert rules need 2.{OLDEST_MINOR} or newer, and are tested with 2.42 and newer. Debian 12 and \
-         Ubuntu 24.04 have such a version. On an older system, install Prometheus from https://prometheus.io/download/"
+        "{which} is too old: the alert rules need 2.{OLDEST_MINOR} or newer, and are tested with 2.42 and newer. {SYSTEMS}"
     )
+}
+
+/// [`too_old`] for Alertmanager. 0.25 is the first release that reads a mail password from a file.
+pub(super) fn too_old_alertmanager(version: &str) -> Option<String> {
+    let minor = version.strip_prefix("0.")?.split('.').next()?;
+    if minor.parse::<u32>().ok()? >= 25 {
+        return None;
+    }
+    Some(format!(
+        "Alertmanager 0.{minor} is too old: `setup` needs 0.25 or newer. {SYSTEMS}"
+    ))
 }
 
 #[cfg(test)]
@@ -63,6 +75,9 @@ mod tests {
         }
         for other in ["2.38.0", "2.42.0+ds", "3.0.0-rc.1", "0.37.2", "", "(none)"] {
             assert_eq!(too_old(other), None);
+        }
+        for (version, is_old) in [("0.23.0-4ubuntu0.2", true), ("0.25.0", false), ("", false)] {
+            assert_eq!(too_old_alertmanager(version).is_some(), is_old);
         }
     }
 }

@@ -188,6 +188,10 @@ fn follow_the_readme(suite: &str) -> Result<Home> {
     );
     ensure!(home.tests_that_rang() == 1, "{:#?}", home.messages());
 
+    ensure!(
+        screen.contains("Warnings wait from 22:00 to 07:00 in the time zone "),
+        "the quiet hours were not shown"
+    );
     buttons_and_wall_work(&home)?;
     // Its end is part of the test, and is sent before `setup` ends.
     ensure!(

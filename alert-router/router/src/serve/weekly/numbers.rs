@@ -30,6 +30,13 @@ const FIRING: &str = r#"ALERTS{alertstate="firing"} and ALERTS offset 10m"#;
 /// A greater age comes from the time stamp 0, which means never.
 const NEVER: f64 = 1e9;
 
+/// The ranks of a line without data, and of one about a fault. Higher ranks come first.
+const WITHOUT_DATA: f64 = f64::INFINITY;
+const FAULT: f64 = f64::MAX;
+
+/// Lines with their ranks, the highest first.
+type Ranked = Vec<(f64, String)>;
+
 /// Each list has the most important line first.
 #[derive(Debug, Default)]
 pub(super) struct Numbers {
@@ -38,6 +45,8 @@ pub(super) struct Numbers {
     pub(super) hottest: Vec<String>,
     /// The alerts in Prometheus.
     pub(super) firing: Vec<Labels>,
+    /// A pool or backup of the week has no numbers now.
+    lacks_data: bool,
 }
 
 impl Numbers {
@@ -48,12 +57,16 @@ impl Numbers {
             .into_iter()
             .max_by(|one, other| one.1.total_cmp(&other.1));
         // The report has room only for the first lines.
-        let mut backups = backups(api).await?;
-        let faults = backups.iter().take_while(|line| !line.contains(": made "));
-        let behind_faults = faults.count();
+        let backups = backups(api).await?;
+        let behind_faults = backups.partition_point(|(rank, _)| *rank >= FAULT);
+        let pools = pools(api).await?;
+        let mut ranks = pools.iter().chain(&backups).map(|(rank, _)| *rank);
+        let lacks_data = ranks.any(|rank| rank >= WITHOUT_DATA);
+        let mut backups = Vec::from_iter(backups.into_iter().map(|(_, line)| line));
         backups.splice(behind_faults..behind_faults, shares(api).await?);
         Ok(Numbers {
-            pools: pools(api).await?,
+            lacks_data,
+            pools: pools.into_iter().map(|(_, line)| line).collect(),
             backups,
             hottest: hottest
                 .iter()
@@ -69,11 +82,7 @@ impl Numbers {
 
     /// Whether each pool and backup of the week has numbers now.
     pub(super) fn is_complete(&self) -> bool {
-        !self
-            .pools
-            .iter()
-            .chain(&self.backups)
-            .any(|line| line.ends_with(NO_DATA))
+        !self.lacks_data
     }
 }
 
@@ -106,7 +115,7 @@ async fn highest(
 }
 
 /// `tank on odin: 62% full (60% a week ago), scrubbed 12 days ago`.
-async fn pools(api: &Api) -> Result<Vec<String>, String> {
+async fn pools(api: &Api) -> Result<Ranked, String> {
     let ask = |expression| highest(api, "pool", expression);
     let (known, full, before) = (ask(POOLS).await?, ask(FULL).await?, ask(FULL_BEFORE).await?);
     let (scrubbed, errors) = (ask(SCRUB_AGE).await?, ask(SCRUB_ERRORS).await?);
@@ -121,7 +130,7 @@ async fn pools(api: &Api) -> Result<Vec<String>, String> {
             (None, _) => "no scrub seen".to_owned(),
         };
         let rank = if errors.contains_key(pool) {
-            f64::MAX
+            FAULT
         } else {
             full
         };
@@ -133,7 +142,7 @@ async fn pools(api: &Api) -> Result<Vec<String>, String> {
 }
 
 /// `photos on odin: made 5 h ago, read back 2 days ago`.
-async fn backups(api: &Api) -> Result<Vec<String>, String> {
+async fn backups(api: &Api) -> Result<Ranked, String> {
     let (known, overdue) = (
         highest(api, "target", BACKUPS).await?,
         highest(api, "target", OVERDUE).await?,
@@ -154,9 +163,9 @@ async fn backups(api: &Api) -> Result<Vec<String>, String> {
             None => String::new(),
         };
         Some(if age >= NEVER {
-            (f64::MAX, "no good backup".to_owned())
+            (FAULT, "no good backup".to_owned())
         } else if overdue.contains_key(backup) {
-            (f64::MAX, format!("OVERDUE, made {}{read}", when(age)))
+            (FAULT, format!("OVERDUE, made {}{read}", when(age)))
         } else {
             (age, format!("made {}{read}", when(age)))
         })
@@ -186,14 +195,14 @@ fn age_of(metric: &str) -> String {
 fn lines(
     known: &BTreeMap<(String, String), f64>,
     describe: impl Fn(&(String, String)) -> Option<(f64, String)>,
-) -> Vec<String> {
+) -> Ranked {
     let mut lines = Vec::new();
     for thing @ (host, name) in known.keys() {
-        let (rank, text) = describe(thing).unwrap_or((f64::INFINITY, NO_DATA.to_owned()));
+        let (rank, text) = describe(thing).unwrap_or((WITHOUT_DATA, NO_DATA.to_owned()));
         lines.push((rank, format!("{name} on {host}: {text}")));
     }
     lines.sort_by(|one, other| other.0.total_cmp(&one.0));
-    lines.into_iter().map(|(_, line)| line).collect()
+    lines
 }
 
 fn when(seconds: f64) -> String {

@@ -6,6 +6,7 @@ use gjallarhorn_service::config::{parse, seconds_in_any_order};
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 
+use crate::api::WrongStatus;
 use crate::api::prometheus_pages::{Answer, Page};
 use crate::api::{Api, command_limits};
 use crate::config::Access;
@@ -63,20 +64,20 @@ impl Server {
             }
             response => response?,
         };
-        match response.status {
-            200 => Ok(response),
-            status @ (401 | 403) => {
-                bail!(
-                    "{url} answers with status {status}. Set or correct `{key}.basic_auth` or `{key}.bearer_token_file`"
-                )
+        let status = response.status;
+        let advice = match status {
+            200 => return Ok(response),
+            401 | 403 => {
+                format!(". Set or correct `{key}.basic_auth` or `{key}.bearer_token_file`")
             }
-            503 => bail!(
-                "{url} answers with status 503. If it is still starting, run this check again later"
-            ),
-            status => bail!(
-                "{url} answers with status {status}. Is this the right server, with its scheme and path?"
-            ),
-        }
+            503 => ". If it is still starting, run this check again later".to_owned(),
+            _ => ". Is this the right server, with its scheme and path?".to_owned(),
+        };
+        bail!(WrongStatus {
+            url,
+            status,
+            advice
+        })
     }
 
     fn url(&self, path: &str) -> String {

@@ -16,6 +16,7 @@ use yaml_serde::Value;
 
 use super::program::{PROMETHEUS, Program};
 use super::{File, Reader, first_files, network, pair_access};
+use crate::api::WrongStatus;
 use crate::api::prometheus_pages::{Answer, Page};
 use crate::config::Access;
 use crate::config::file::Config;
@@ -131,7 +132,7 @@ impl Daemon {
                 return Some((daemon, true));
             };
             // Only a server that starts is worth the wait.
-            let is_final = error.to_string().contains("status 4");
+            let is_final = matches!(WrongStatus::of(&error), Some(400..500));
             last = error;
             is_final.then_some((daemon, false))
         });

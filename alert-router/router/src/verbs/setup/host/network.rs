@@ -7,7 +7,7 @@ use anyhow::{Result, bail};
 use gjallarhorn_client::Settings;
 use gjallarhorn_service::runtime;
 
-use crate::api::{Api, command_limits};
+use crate::api::{Api, WrongStatus, command_limits};
 use crate::config::Access;
 pub(super) use crate::names::address;
 use crate::names::{bare, port_of, without_port};
@@ -24,7 +24,11 @@ pub(super) fn get(url: &str, path: &str, access: &Access, seconds: u64) -> Resul
     let server = Api::connect(url, access, limits)?;
     let response = runtime::block_on(async { anyhow::Ok(server.get(path).await) })??;
     if response.status != 200 {
-        bail!("{url}{path} answers with status {}", response.status);
+        bail!(WrongStatus {
+            url: format!("{url}{path}"),
+            status: response.status,
+            advice: String::new(),
+        });
     }
     Ok(String::from_utf8_lossy(&response.body).into_owned())
 }

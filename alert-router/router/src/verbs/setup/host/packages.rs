@@ -5,13 +5,13 @@ use std::path::Path;
 use anyhow::{Result, bail};
 
 use super::daemon::{BY_HAND, Daemon};
-use super::program::{ALERTMANAGER, PROMETHEUS};
+use super::program::{ALERTMANAGER, PROMETHEUS, Program};
 use super::{first_files, listen, network, ports};
 use crate::config::file::Config;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
 use crate::verbs::prometheus_version::{
-    FORMAT_QUERY, lacks_version, too_old, too_old_build, too_old_by,
+    FORMAT_QUERY, lacks_version, too_old, too_old_alertmanager, too_old_build, too_old_by,
 };
 use crate::verbs::setup::service;
 use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl, until};
@@ -32,7 +32,7 @@ impl Missing {
     /// `offers_all`: node_exporter too, which is not needed.
     ///
     /// # Errors
-    /// One of the servers is not a service of this machine, but there is one. Prometheus is too
+    /// One of the servers is not a service of this machine, but there is one. One of them is too
     /// old, or would be.
     pub(super) fn find(config: &Config, offers_all: bool, has_partner: bool) -> Result<Missing> {
         let mut missing = Missing::default();
@@ -68,11 +68,15 @@ impl Missing {
                 missing.packages.join(" and ")
             );
         }
-        refuse(if missing.has_prometheus() {
-            old_package()
-        } else {
-            old_service(config)
-        })?;
+        missing.refuse_old_packages()?;
+        if !missing.packages.contains(&PROMETHEUS.package) {
+            refuse(old_prometheus(config))?;
+        }
+        // One that an earlier release has set up works, unless it must send mail.
+        let needs_new = offers_all || config.mail.is_some();
+        if needs_new && !missing.packages.contains(&ALERTMANAGER.package) {
+            refuse(old_alertmanager(config))?;
+        }
         missing.stopped.extend(
             Unit::find(&[service::UNIT])
                 .filter(|unit| unit.is_disabled())
@@ -93,9 +97,14 @@ impl Missing {
         self.ports.push(port);
     }
 
-    /// Whether Prometheus will be a new one.
-    fn has_prometheus(&self) -> bool {
-        self.packages.contains(&PROMETHEUS.package)
+    fn refuse_old_packages(&self) -> Result<()> {
+        if self.packages.contains(&PROMETHEUS.package) {
+            refuse(old_package(&PROMETHEUS, too_old))?;
+        }
+        if self.packages.contains(&ALERTMANAGER.package) {
+            refuse(old_package(&ALERTMANAGER, too_old_alertmanager))?;
+        }
+        Ok(())
     }
 
     /// Asks, installs and starts. Returns the packages that it has installed.
@@ -133,7 +142,7 @@ impl Missing {
             // A third party's source that is out of order does not matter.
             let _ = run(600, &["apt-get", "update"]);
             // A new machine has had no package lists until now.
-            refuse(self.has_prometheus().then(old_package).flatten())?;
+            self.refuse_old_packages()?;
             for (package, port) in self.packages.iter().zip(&self.ports) {
                 listen::before_install(package, *port)?;
                 first_files::before_install(package)?;
@@ -179,11 +188,11 @@ fn refuse(too_old: Option<String>) -> Result<()> {
     too_old.map_or(Ok(()), |why| bail!("nothing was changed. {why}"))
 }
 
-/// Why the Prometheus that apt would install is too old.
-fn old_package() -> Option<String> {
+/// Why the server that apt would install is too old.
+fn old_package(program: &Program, too_old: fn(&str) -> Option<String>) -> Option<String> {
     let text = run(
         60,
-        &["apt-cache", "show", "--no-all-versions", PROMETHEUS.package],
+        &["apt-cache", "show", "--no-all-versions", program.package],
     )
     .ok()?;
     let why = too_old(
@@ -194,7 +203,7 @@ fn old_package() -> Option<String> {
 }
 
 /// Why the installed Prometheus is too old. If it does not run, its program is asked.
-fn old_service(config: &Config) -> Option<String> {
+fn old_prometheus(config: &Config) -> Option<String> {
     let daemon = Daemon::find(&PROMETHEUS, config);
     if daemon.unit.pid.is_some() {
         let build = daemon.ask().ok()?;
@@ -204,16 +213,27 @@ fn old_service(config: &Config) -> Option<String> {
             too_old_build(&build)
         };
     }
+    too_old(&version_of_program(&daemon)?)
+}
+
+fn old_alertmanager(config: &Config) -> Option<String> {
+    let daemon = Daemon::find(&ALERTMANAGER, config);
+    if daemon.unit.pid.is_none() {
+        return too_old_alertmanager(&version_of_program(&daemon)?);
+    }
+    let status: serde_json::Value = daemon.json("/api/v2/status").ok()?;
+    too_old_alertmanager(status["versionInfo"]["version"].as_str()?)
+}
+
+/// What the program of a service says for `--version`, from the number on.
+fn version_of_program(daemon: &Daemon) -> Option<String> {
     let start = daemon.unit.property("ExecStart")?;
     let program = start
         .split(' ')
         .find_map(|word| word.strip_prefix("path="))
-        .filter(|path| path.ends_with("/prometheus"))?;
-    too_old(
-        run(20, &[program, "--version"])
-            .ok()?
-            .strip_prefix("prometheus, version ")?,
-    )
+        .filter(|path| path.ends_with(daemon.program.prefix))?;
+    let said = run(20, &[program, "--version"]).ok()?;
+    Some(said.split_once(", version ")?.1.to_owned())
 }
 
 fn node_exporter_answers() -> bool {

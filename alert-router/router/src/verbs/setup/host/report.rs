@@ -9,9 +9,11 @@ use super::network;
 use super::targets::Targets;
 use crate::alerts::SETTINGS;
 use crate::api::prometheus_pages::{ActiveTargets, Target};
+use crate::clock::machine_time;
 use crate::config::file::Config;
 use crate::names::{is_ip, short};
 use crate::terminal::print;
+use crate::time::formatted;
 use crate::verbs::system::{hostname, until};
 
 /// How many seconds the first scrape may take: the longest interval, and some more.
@@ -87,6 +89,27 @@ pub(super) fn second_machine(standby: &Other, targets: &Targets) -> String {
         "\nThis machine is ready. Unless {other} is set up already, do that within five minutes, or its router is reported as down. There, \
          with the same target for alerts:\n\n    sudo gjallarhorn-router setup{} --partner {own} --standby\n",
         hosts.collect::<String>()
+    )
+}
+
+/// When warnings wait. A server often has the time zone UTC, whose night is somebody else's.
+pub(super) fn quiet_hours(config: &Config) -> String {
+    let hours = config.timing.quiet_hours.0;
+    if hours.from == hours.until {
+        return String::new();
+    }
+    let now = machine_time().0;
+    let clock = |seconds: u32| format!("{:02}:{:02}", seconds / 3600, seconds / 60 % 60);
+    format!(
+        "
+Warnings wait from {} to {} in the time zone {}, where it is {} now. If your clock differs:
+    sudo timedatectl set-timezone Europe/Berlin && sudo systemctl restart gjallarhorn-router
+Other hours, or `off`: `timing.quiet_hours` in router.yaml.
+",
+        clock(hours.from),
+        clock(hours.until),
+        formatted(now, "%:Q"),
+        formatted(now, "%H:%M")
     )
 }
 

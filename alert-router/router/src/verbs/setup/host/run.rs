@@ -323,6 +323,7 @@ impl Run<'_> {
             None if mistakes == 0 => "\nThe setup is complete.\n".into(),
             None => "\nAlerts arrive, but correct what has failed above.\n".into(),
         });
+        print(&report::quiet_hours(self.new));
         print(&report::next_steps(self.new));
         Ok(())
     }
@@ -352,6 +353,6 @@ fn check_as_it_is(file: &File) -> Result<()> {
 fn exporter_changes() -> Option<String> {
     Unit::find(&["gjallarhorn-exporter.service"])?.pid?;
     let text = system::run(120, &["gjallarhorn-exporter", "setup", "--dry-run"]).ok()?;
-    (!text.contains("Nothing has to be changed"))
+    (!text.contains(show::NOTHING_TO_CHANGE))
         .then(|| text.lines().map(|line| format!("  {line}\n")).collect())
 }

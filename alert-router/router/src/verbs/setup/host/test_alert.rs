@@ -16,7 +16,7 @@ use super::daemon::Daemon;
 use super::{File, Kind, Reader};
 use crate::alerts::{FOLDER, LABEL};
 use crate::config::file::Config;
-use crate::ledger::history::{Episode, episodes};
+use crate::ledger::history::{Episode, attempts_of, episodes};
 use crate::terminal::print;
 use crate::verbs::system::{hostname, until};
 
@@ -232,29 +232,21 @@ groups:
     /// still refuse its message.
     fn wait_for_delivery(&self) -> Result<usize> {
         let explain = format!("See: sudo gjallarhorn-router explain {NAME}");
-        let is_answered = |one: &Episode| {
-            !one.messages.is_empty()
-                && !one
-                    .messages
-                    .iter()
-                    .any(|one| one.text.contains(", no answer yet"))
+        let answered = || {
+            let attempts = attempts_of(&self.config.state_dir, &self.episode()?).ok()?;
+            if attempts.is_empty() || attempts.iter().any(|one| one.outcome.is_none()) {
+                return None;
+            }
+            Some(attempts)
         };
-        let episode = until(STEP, || self.episode().filter(is_answered));
-        let messages = episode
-            .with_context(|| format!("the router does not send it. {explain}"))?
-            .messages;
-        if let Some(failed) = messages
-            .iter()
-            .find(|message| message.text.contains(", failed ("))
-        {
-            bail!("{}. {explain}", failed.text);
+        let attempts = until(STEP, answered)
+            .with_context(|| format!("the router does not send it. {explain}"))?;
+        if let Some(failed) = attempts.iter().find(|one| one.outcome != Some(Ok(()))) {
+            bail!("{}. {explain}", failed.message().text);
         }
-        let targets: Vec<&str> = messages
-            .iter()
-            .filter_map(|message| message.text.split(':').next())
-            .collect();
+        let targets = Vec::from_iter(attempts.iter().map(|one| one.target.as_str()));
         print(&format!("  4/5 delivered to {}\n", targets.join(", ")));
-        Ok(messages.len())
+        Ok(attempts.len())
     }
 
     /// Waits until each of the `sent` messages has its end, so that nothing follows once `setup`
