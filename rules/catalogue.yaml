@@ -976,6 +976,13 @@ alerts:
           or on (alert_id) gjallarhorn:current{alertname="EtcdAlarm"}
         )
         and on (cluster, alarm) (quorum_alarm)
+  ExporterConfigRefused:
+    set: essential
+    file: watching
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 120
   ExporterDown:
     set: essential
     file: watching
@@ -2833,7 +2840,14 @@ alerts:
             )
           )
           and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-          unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"},
+          unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+          and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1))
+          # What keeps it firing.
+          or on (job, instance, role, source) (
+            0 * max by (job, instance, role, source) (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+            and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)
+          )
+          and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceStale"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceStale"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceStale"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "role", "source"
         )
         # The data that shows health.

@@ -90,6 +90,7 @@
 - {name: SourceStale, severity: warning, set: essential, file: watching, remembered: true, roles: [zfs, smart, pi, node, host, quorum, house], metrics: [gjallarhorn_role_expected, gjallarhorn_source_interval_seconds, gjallarhorn_source_last_success_timestamp_seconds, gjallarhorn_source_state, gjallarhorn_source_up], labels: [instance, role, source]}
 - {name: SourceLost, severity: warning, set: essential, file: watching, remembered: true, roles: [], metrics: [gjallarhorn_source_state], labels: [instance, role, source]}
 - {name: SeriesLeftOut, severity: warning, set: essential, file: watching, remembered: true, roles: [], metrics: [gjallarhorn_series_dropped], labels: [instance, role]}
+- {name: ExporterConfigRefused, severity: warning, set: essential, file: watching, remembered: true, roles: [], metrics: [gjallarhorn_config_refused], labels: [instance]}
 - {name: RulesFailing, severity: warning, set: essential, file: watching, remembered: true, roles: [], metrics: [prometheus_rule_evaluation_failures_total], labels: [instance, rule_group]}
 - {name: Watchdog, severity: info, set: essential, file: watching, remembered: true, roles: [], metrics: [], labels: []}
 - {name: RouterDown, severity: critical, set: essential, file: watching, remembered: true, roles: [], metrics: [up], labels: [instance]}

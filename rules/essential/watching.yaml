@@ -242,7 +242,14 @@ groups:
           )
         )
         and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-        unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"},
+        unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1))
+        # What keeps it firing.
+        or on (job, instance, role, source) (
+          0 * max by (job, instance, role, source) (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+          and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)
+        )
+        and on (job, instance, role, source) gjallarhorn:held{alertname="SourceStale"} >= 300,
         "alert_id", "/", "job", "instance", "role", "source"
       )
       # The data that shows health.
@@ -293,6 +300,22 @@ groups:
       alertname: SeriesLeftOut
       severity: warning
 
+  # ExporterConfigRefused, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        gjallarhorn_config_refused == 1,
+        "alert_id", "/", "job", "instance"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="ExporterConfigRefused"}
+      and on (job, instance) (gjallarhorn_config_refused)
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: ExporterConfigRefused
+      severity: warning
+
   # RulesFailing, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -334,7 +357,7 @@ groups:
     expr: |-
       gjallarhorn:current{alertname=~"ExporterDown"}
         and on () up
-      or gjallarhorn:current{alertname=~"SeriesLeftOut"}
+      or gjallarhorn:current{alertname=~"SeriesLeftOut|ExporterConfigRefused"}
         and on (job, instance) gjallarhorn_build_info
       or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}
         and on (job, instance) gjallarhorn_build_info
@@ -645,16 +668,21 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.'
+      action: |-
+        {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host: `echo 'KERNEL=="vcio", GROUP="video", MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger --name-match=vcio`.
+        {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
       condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0
       description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared'
       runbook_url: /runbooks/SourceStale
       summary: |-
-        {{ stripPort $labels.instance }}: no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
+        {{ stripPort $labels.instance }}: {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule
+        {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
         {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
-        . Run gjallarhorn-exporter explain {{ $labels.role }}
+        . Run gjallarhorn-exporter explain {{ $labels.role }}{{ end }}
 
   # SourceLost, from rules/source/essential/watching.yaml
   - alert: SourceLost
@@ -689,6 +717,22 @@ groups:
       over: '{{ stripPort $labels.instance }}: {{ $labels.role }}, left-out series alert cleared'
       runbook_url: /runbooks/SeriesLeftOut
       summary: '{{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing. Run gjallarhorn-exporter explain {{ $labels.role }}'
+
+  # ExporterConfigRefused, from rules/source/essential/watching.yaml
+  - alert: ExporterConfigRefused
+    expr: gjallarhorn:alert:value{alertname="ExporterConfigRefused"} and gjallarhorn:alert:lasted >= 120
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See the reason: `sudo gjallarhorn-exporter check`.'
+      condition: gjallarhorn_config_refused == 1
+      description: The file has a mistake, has become empty, or may not be read. What you have added to it is not monitored.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterConfigRefused",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: exporter configuration alert cleared'
+      runbook_url: /runbooks/ExporterConfigRefused
+      summary: '{{ stripPort $labels.instance }}: exporter cannot use its configuration, the last good one runs. Correct exporter.yaml'
 
   # RulesFailing, from rules/source/essential/watching.yaml
   - alert: RulesFailing

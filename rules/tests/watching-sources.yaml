@@ -339,3 +339,52 @@ tests:
               action: "Nothing to do. If it stops, check Prometheus and Alertmanager."
               description: "A test alert that always fires. If it no longer arrives, real alerts do not arrive either."
               runbook_url: /runbooks/Watchdog
+
+  - name: a Pi whose firmware may not be read has one alert, with the device and the cure
+    interval: 15s
+    input_series:
+      - {series: 'gjallarhorn_role_expected{job="e",instance="ui",role="pi"}', values: 1x120}
+      - {series: 'gjallarhorn_source_up{job="e",instance="ui",role="pi",source="gencmd",item=""}', values: 0x120}
+      - {series: 'gjallarhorn_source_state{job="e",instance="ui",role="pi",source="gencmd",item="",state="denied"}', values: 1x120}
+      - {series: 'gjallarhorn_source_up{job="e",instance="ui",role="pi",source="firmware",item=""}', values: 0x120}
+      - {series: 'gjallarhorn_source_state{job="e",instance="ui",role="pi",source="firmware",item="",state="denied"}', values: 1x120}
+      - {series: 'gjallarhorn_source_up{job="e",instance="ui",role="pi",source="pmic",item=""}', values: 0x120}
+      - {series: 'gjallarhorn_source_state{job="e",instance="ui",role="pi",source="pmic",item="",state="denied"}', values: 1x120}
+      - {series: 'gjallarhorn_source_up{job="e",instance="ui",role="pi",source="tag",item=""}', values: 0x120}
+      - {series: 'gjallarhorn_source_state{job="e",instance="ui",role="pi",source="tag",item="",state="denied"}', values: 1x120}
+    alert_rule_test:
+      - alertname: SourceStale
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: e, instance: ui, role: pi, source: gencmd}
+            exp_annotations:
+              evidence: "fault 1500 1500 SourceStale/warning/e/ui/pi/gencmd\ninterval 15"
+              summary: "ui: the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule"
+              over: "ui: pi gencmd, missing data alert cleared"
+              action: >-
+                With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host: `echo 'KERNEL=="vcio", GROUP="video",
+                MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger
+                --name-match=vcio`.
+              description: "The exporter cannot read gencmd. Old metrics are dropped, and alerts that need them cannot fire."
+              condition: 'time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0'
+              runbook_url: /runbooks/SourceStale
+
+  - name: a configuration that stays refused is told
+    interval: 15s
+    input_series:
+      - {series: 'gjallarhorn_config_refused{job="e",instance="odin"}', values: 1x40}
+      - {series: 'gjallarhorn_config_refused{job="e",instance="pi-2"}', values: 1x4 0x35}
+    alert_rule_test:
+      - {alertname: ExporterConfigRefused, eval_time: 1m45s}
+      - alertname: ExporterConfigRefused
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: e, instance: odin}
+            exp_annotations:
+              evidence: "fault 180 180 ExporterConfigRefused/warning/e/odin\ninterval 15"
+              summary: "odin: exporter cannot use its configuration, the last good one runs. Correct exporter.yaml"
+              over: "odin: exporter configuration alert cleared"
+              action: "See the reason: `sudo gjallarhorn-exporter check`."
+              description: "The file has a mistake, has become empty, or may not be read. What you have added to it is not monitored."
+              condition: gjallarhorn_config_refused == 1
+              runbook_url: /runbooks/ExporterConfigRefused

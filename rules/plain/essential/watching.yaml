@@ -196,19 +196,25 @@ groups:
         )
       )
       and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-      unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"}
+      unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+      and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1))
     for: 5m
     labels:
       severity: warning
     annotations:
-      action: 'See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.'
+      action: |-
+        {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host: `echo 'KERNEL=="vcio", GROUP="video", MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger --name-match=vcio`.
+        {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
       description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
       over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared'
       runbook_url: /runbooks/SourceStale
       summary: |-
-        {{ stripPort $labels.instance }}: no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
+        {{ stripPort $labels.instance }}: {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule
+        {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
         {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
-        . Run gjallarhorn-exporter explain {{ $labels.role }}
+        . Run gjallarhorn-exporter explain {{ $labels.role }}{{ end }}
 
   # SourceLost, from rules/source/essential/watching.yaml
   - alert: SourceLost
@@ -237,6 +243,19 @@ groups:
       over: '{{ stripPort $labels.instance }}: {{ $labels.role }}, left-out series alert cleared'
       runbook_url: /runbooks/SeriesLeftOut
       summary: '{{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing. Run gjallarhorn-exporter explain {{ $labels.role }}'
+
+  # ExporterConfigRefused, from rules/source/essential/watching.yaml
+  - alert: ExporterConfigRefused
+    expr: gjallarhorn_config_refused == 1
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      action: 'See the reason: `sudo gjallarhorn-exporter check`.'
+      description: The file has a mistake, has become empty, or may not be read. What you have added to it is not monitored.
+      over: '{{ stripPort $labels.instance }}: exporter configuration alert cleared'
+      runbook_url: /runbooks/ExporterConfigRefused
+      summary: '{{ stripPort $labels.instance }}: exporter cannot use its configuration, the last good one runs. Correct exporter.yaml'
 
   # RulesFailing, from rules/source/essential/watching.yaml
   - alert: RulesFailing

@@ -23,6 +23,13 @@ groups:
       # In a text: sets $hosts to the hosts that went away within two minutes of this one, with this one.
       together: >-
         {{ $hosts := query (printf `group by (host) (label_replace(abs(${down_for}{${of_hosts},instance!=""} - scalar(max(${down_for}{${of_hosts},instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+      # These sources of a Pi need the same device as gencmd, so one alert is enough.
+      behind_gencmd: |-
+        (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)
+      # In a text: the alert is about a Pi whose firmware may not be read.
+      if_vcio: >-
+        {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
       had_zfs: last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
       # The target answers, and no exporter of its host knows of this role.
       answers_without_role: |-
@@ -309,7 +316,9 @@ groups:
             )
           )
           and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-          unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"}
+          unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or ${behind_gencmd})
+        # Those that an earlier release has begun.
+        while: 0 * max by (job, instance, role, source) ${behind_gencmd}
         condition: time() - gjallarhorn_source_last_success_timestamp_seconds > ${seconds} or gjallarhorn_source_up == 0
         identity: [job, instance, role, source]
         healthy: |-
@@ -325,14 +334,19 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data
+            {{ stripPort $labels.instance }}: ${if_vcio}
+            the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule
+            {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data
             {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
             {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
-            . Run gjallarhorn-exporter explain {{ $labels.role }}
+            . Run gjallarhorn-exporter explain {{ $labels.role }}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared
           action: >-
-            See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.
+            ${if_vcio}
+            With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host:
+            `echo 'KERNEL=="vcio", GROUP="video", MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger --name-match=vcio`.
+            {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
           description: >-
             The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
           runbook_url: /runbooks/SourceStale
@@ -382,6 +396,27 @@ groups:
             more series than its limit, above all of {{ .Labels.family }}. {{ end -}}
             Alerts and dashboards cannot show what is not on the exporter's page.
           runbook_url: /runbooks/SeriesLeftOut
+
+      - alert: ExporterConfigRefused
+        # The wait leaves time to correct a typing error.
+        for: 2m
+        expr: gjallarhorn_config_refused == 1
+        identity: [job, instance]
+        healthy: gjallarhorn_config_refused
+        # A downgrade.
+        removed: on (job, instance) gjallarhorn_build_info
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: exporter cannot use its configuration, the last good one runs. Correct exporter.yaml
+          over: >-
+            {{ stripPort $labels.instance }}: exporter configuration alert cleared
+          action: >-
+            See the reason: `sudo gjallarhorn-exporter check`.
+          description: >-
+            The file has a mistake, has become empty, or may not be read. What you have added to it is not monitored.
+          runbook_url: /runbooks/ExporterConfigRefused
 
       - alert: RulesFailing
         # Needs Prometheus to scrape itself. A rule that cannot be evaluated never fires. The window is shorter than the wait, so that a
