@@ -122,7 +122,7 @@ router:
     nodePort: 0
     # By default that of the first router.
     nodeSelector: {}
-  # Do not run the router on the node whose pool it reports on.
+  # Not the node whose pool it reports on. Set this before the first install: a local volume binds the router to its first node.
   nodeSelector: {}
   tolerations: []
   affinity: {}
@@ -142,15 +142,16 @@ monitoring:
   labels: {release: kube-prometheus-stack}
   # The namespace of kube-prometheus-stack. The router then asks its Prometheus and Alertmanager.
   namespace: ""
-  # Take that namespace, and the release in place of the default label, from the cluster's only Prometheus. Helm must be allowed to list
-  # Prometheus and Alertmanager objects. `helm template` and Argo CD cannot do this.
+  # Take that namespace, and the `matchLabels` of its selectors for rules and PodMonitors, from the cluster's only Prometheus. Your own
+  # `labels` win. Helm must be allowed to list Prometheus and Alertmanager objects. `helm template` and Argo CD cannot do this.
   detect: true
   # false: the cluster's Prometheus does not scrape the programs, because another one does: docs/monitoring-host-and-cluster.md in the sources
   podMonitors: true
   interval: 15s
   rules:
     enabled: true
-    # Files of rules/house to add, for what else runs in the cluster: certificates, disks, gitops, hosts, kubernetes, stores, watchers, or all.
+    # Files of rules/house to add, for what else runs in the cluster: certificates, disks, gitops, kubernetes, stores, watchers, or all.
+    # The file `hosts` is always added, unless `podMonitors` is false.
     other_exporters: []
     # The older name of `other_exporters`. The files of both are added.
     house: []

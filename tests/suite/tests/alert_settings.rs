@@ -2,6 +2,7 @@
 //! do.
 
 mod behaviour;
+mod paths;
 mod phone;
 mod rules;
 mod size;

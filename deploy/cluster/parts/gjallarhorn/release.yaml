@@ -21,8 +21,8 @@ spec:
           # two-routers: - http://alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-0.alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-1.alertmanager-operated.monitoring:9093
-    # Rules for node_exporter, kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
-    monitoring: {namespace: monitoring, rules: {other_exporters: [hosts, kubernetes, certificates, gitops, stores, watchers]}}
+    # Rules for kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
+    monitoring: {namespace: monitoring, rules: {other_exporters: [kubernetes, certificates, gitops, stores, watchers]}}
     # Uncomment this when the parts velero and offsite run: see README.md.
     # Then you are notified if a backup is late or damaged.
     # backups: backup:

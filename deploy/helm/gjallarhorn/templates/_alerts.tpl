@@ -224,6 +224,8 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- if not $paths }}
 {{- fail "the chart has no alert rules, because its symbolic links are missing. Install the chart that `make push` has pushed" }}
 {{- end }}
+{{- /* As `setup` does. Without PodMonitors, another Prometheus watches the hosts. */}}
+{{- if ne (toString .root.Values.monitoring.podMonitors) "false" }}{{ $paths = append $paths "files/house-rules/hosts.yaml" }}{{ end }}
 {{- range $key := list "house" "other_exporters" "optional" }}
 {{- $set := replace "other_exporters" "house" $key }}
 {{- $files := get $rules $key | default list }}

@@ -133,6 +133,7 @@ What the chart knows of kube-prometheus-stack: from the values, or from the clus
 {{- define "gjallarhorn.stack" -}}
 {{- $monitoring := .Values.monitoring }}
 {{- $labels := deepCopy (default dict $monitoring.labels) }}
+{{- $selected := dict "ruleSelector" $labels "podMonitorSelector" (deepCopy $labels) }}
 {{- $namespace := $monitoring.namespace }}
 {{- $servers := dict }}
 {{- with $namespace }}
@@ -145,7 +146,13 @@ What the chart knows of kube-prometheus-stack: from the values, or from the clus
 {{- if eq (len $all) 1 }}
 {{- $prometheus := first $all }}
 {{- $release := dig "spec" "ruleSelector" "matchLabels" "release" "" $prometheus }}
-{{- if and $release (eq (toString $labels.release) "kube-prometheus-stack") }}{{ $_ := set $labels "release" $release }}{{ end }}
+{{- range $selector, $into := $selected }}
+{{- range $key, $value := dig "spec" $selector "matchLabels" dict $prometheus }}
+{{- /* The user's labels win, but the default one does not. */}}
+{{- $isDefault := and (eq $key "release") (eq (toString $into.release) "kube-prometheus-stack") }}
+{{- if or $isDefault (not (hasKey $into $key)) }}{{ $_ := set $into $key $value }}{{ end }}
+{{- end }}
+{{- end }}
 {{- /* Other installations of the operator come with network policies, and a server that the router cannot reach would ring. */}}
 {{- $isStack := or $release (hasPrefix "kube-prometheus-stack" (dig "metadata" "labels" "chart" "" $prometheus)) }}
 {{- if and $isStack (not $namespace) }}
@@ -165,7 +172,7 @@ What the chart knows of kube-prometheus-stack: from the values, or from the clus
 {{- end }}
 {{- $dashboards := $monitoring.dashboards.namespace }}
 {{- if eq (toString $labels.release) "kube-prom-stack" }}{{ $dashboards = default $namespace $dashboards }}{{ end }}
-{{- toYaml (dict "labels" $labels "namespace" $namespace "dashboards" $dashboards "servers" $servers "withoutVolume" $withoutVolume) }}
+{{- toYaml (dict "labels" $labels "monitorLabels" $selected.podMonitorSelector "namespace" $namespace "dashboards" $dashboards "servers" $servers "withoutVolume" $withoutVolume) }}
 {{- end }}
 
 {{/* The URL of a `server` of the operator with this `port`. Empty if it cannot be reached with plain HTTP through the operator's Service. */}}

@@ -11,7 +11,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ include "gjallarhorn.name" $scope }}
-  labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $stack.labels | toYaml | nindent 4 }}
+  labels: {{- merge (dict) $stack.monitorLabels (include "gjallarhorn.labels" $scope | fromYaml) | toYaml | nindent 4 }}
 spec:
   selector:
     {{- include "gjallarhorn.pods" $scope | nindent 4 }}
@@ -49,7 +49,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ include "gjallarhorn.name" $scope }}-{{ dir $path | base | trimSuffix "rules" }}{{ base $path | trimSuffix ".yaml" }}
-  labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $stack.labels | toYaml | nindent 4 }}
+  labels: {{- merge (dict) $stack.labels (include "gjallarhorn.labels" $scope | fromYaml) | toYaml | nindent 4 }}
 spec:
   groups:{{ if not (get $groups $path) }} []{{ end }}
     {{- range get $groups $path }}

@@ -235,22 +235,104 @@ spec:
       name: gjallarhorn-watching
       rules:
       - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
+      - expr: |
+          topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+        record: gjallarhorn:term:house_machines
+      - expr: |
+          min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]offset 15s))and on(job,instance)((node_vmstat_oom_kill>0)!=last_over_time(node_vmstat_oom_kill[15m]offset 15s)or(host_oom_kills_total>0)!=last_over_time(host_oom_kills_total[15m]offset 15s)))[15m:15s])
+        record: gjallarhorn:term:memory_at_kills
+      - expr: |
+          label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostRebootLoop
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes))<5,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostMemoryLow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 and on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostOutOfMemory
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 unless on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostMemoryLimitReached
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))>0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: EccUncorrected
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))>10,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: EccCorrected
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5)or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"}>=600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostTooHot
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds>=16),"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1 or node_timex_maxerror_seconds<16)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostClockNotSynced
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,name)(node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"})==1,"alert_id","/","job","instance","name")or gjallarhorn:current{alertname="HostUnitFailed"}and on(job,instance)node_systemd_unit_state{state="failed"}
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostUnitFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d])))/125000 or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<=max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"}<6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"}>=900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostLinkSlow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)node_hwmon_temp_celsius unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)node_hwmon_temp_celsius or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alert_state: removed
+        record: gjallarhorn:check
       - expr: |
           topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
         record: gjallarhorn:term:machines
@@ -692,7 +774,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)(gjallarhorn_source_up{role="smart",source="disks"}or(gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_state{source="gencmd",state="denied"}==1))or on(job,instance,role,source)(0*max by(job,instance,role,source)(gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_state{source="gencmd",state="denied"}==1))and on(job,instance,role,source)gjallarhorn:held{alertname="SourceStale"}>=300,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceStale
@@ -713,6 +795,13 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
+          label_join(gjallarhorn_config_refused==1,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterConfigRefused"}and on(job,instance)(gjallarhorn_config_refused)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: ExporterConfigRefused
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
           label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[3m])and prometheus_rule_evaluation_failures_total)>0,"alert_id","/","job","instance","rule_group")or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 2m)
         labels:
           alert_group: gjallarhorn-watching
@@ -727,7 +816,7 @@ spec:
           severity: info
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"ExporterDown"}and on()up or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
+          gjallarhorn:current{alertname=~"ExporterDown"}and on()up or gjallarhorn:current{alertname=~"SeriesLeftOut|ExporterConfigRefused"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
         labels:
           alert_group: gjallarhorn-watching
           alert_state: removed
@@ -781,31 +870,31 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
@@ -813,9 +902,220 @@ spec:
           alert_group: gjallarhorn-watching
         record: gjallarhorn:alert:evaluated
       - expr: |
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
+      - alert: HostRebootLoop
+        annotations:
+          action: 'Check the power supply and the cable first. Then read how the last run
+            ended: `journalctl -b -1 -n 50`.'
+          condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds
+            or host_boot_age_seconds)[1h:1m])) >= 3
+          description: A weak power supply, a watchdog or a kernel panic restarts this host.
+            Each time it can damage its disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: repeated reboots alert cleared'
+          runbook_url: /runbooks/HostRebootLoop
+          summary: '{{stripPort $labels.instance}}: rebooted {{$value}} times within an
+            hour. Check its power supply, then its log'
+        expr: gjallarhorn:alert:value{alertname="HostRebootLoop"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostMemoryLow
+        annotations:
+          action: 'See what uses it: `top -o %MEM`. Restart it, or give it a limit.'
+          condition: 100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes
+            / node_memory_MemTotal_bytes) < 5
+          description: When memory runs out, the kernel kills the largest program, whatever
+            that is.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: low memory alert cleared'
+          runbook_url: /runbooks/HostMemoryLow
+          summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory
+            left, the kernel kills programs next. Run top -o %MEM'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostMemoryLow"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostOutOfMemory
+        annotations:
+          action: 'See which program it was: `journalctl -k -g ''killed process''`. Then
+            check whether it runs again.'
+          condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
+            increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills
+            < 10
+          description: The host had less than 10% of its memory left when the kernel killed
+            a program.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: out of memory alert cleared'
+          runbook_url: /runbooks/HostOutOfMemory
+          summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}}
+            {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed
+            process'''
+        expr: |
+          gjallarhorn:alert:value{alertname="HostOutOfMemory"}and gjallarhorn:alert:lasted>=120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostMemoryLimitReached
+        annotations:
+          action: 'See which program it was: `journalctl -k -g ''killed process''`. If the
+            line says `Memory cgroup`, raise the limit of its container or service.'
+          condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
+            increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills
+            < 10
+          description: The host had enough memory when it was measured. A container or service
+            reached its own limit, or a program took all memory between two measurements.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLimitReached",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory limit alert cleared'
+          runbook_url: /runbooks/HostMemoryLimitReached
+          summary: '{{stripPort $labels.instance}}: the kernel killed {{$value}} {{if eq
+            $value 1.0}}program{{else}}programs{{end}}, probably at the memory limit of
+            a container'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostMemoryLimitReached"}and gjallarhorn:alert:lasted>=120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: EccUncorrected
+        annotations:
+          action: 'Stop what writes important data, and shut the host down. The log names
+            the memory module: `journalctl -k -g EDAC`.'
+          condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h])))
+            > 0
+          description: ECC memory found an error that it could not correct. What was read
+            from there is wrong, and may already be on a disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory error alert cleared'
+          runbook_url: /runbooks/EccUncorrected
+          summary: '{{stripPort $labels.instance}}: memory returned wrong data, files may
+            get damaged. Shut down and replace the module'
+        expr: gjallarhorn:alert:value{alertname="EccUncorrected"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: EccCorrected
+        annotations:
+          action: 'See which module it is: `journalctl -k -g EDAC`. At the next occasion,
+            take it out and put it back. If the errors return, replace it.'
+          condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d]))))
+            > 10
+          description: ECC memory corrected these errors, so no data is wrong yet.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: corrected memory errors alert cleared'
+          runbook_url: /runbooks/EccCorrected
+          summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within
+            a day, a module starts to fail. Reseat it'
+        expr: gjallarhorn:alert:value{alertname="EccCorrected"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostTooHot
+        annotations:
+          action: 'Check that all fans turn and that dust does not block the air. Then see
+            what keeps the host busy: `top`.'
+          condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance,
+            chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius
+            > 40) < 130) - 5)
+          description: At its limit the device slows down or switches itself off.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} temperature alert cleared
+          runbook_url: /runbooks/HostTooHot
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
+        expr: gjallarhorn:alert:value{alertname="HostTooHot"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostClockNotSynced
+        annotations:
+          action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl
+            set-ntp true`.'
+          condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds
+            >= 16)
+          description: No time server has set this clock for hours. A clock that is minutes
+            off breaks TLS, logins with codes, and the cluster.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: clock alert cleared'
+          runbook_url: /runbooks/HostClockNotSynced
+          summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and
+            certificates fail when it is wrong. Run timedatectl'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostClockNotSynced"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostUnitFailed
+        annotations:
+          action: 'Read why: `journalctl -u {{$labels.name}} -n 50`. Then start it: `sudo
+            systemctl restart {{$labels.name}}`.'
+          condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"})
+            == 1
+          description: systemd has given up on this unit. It does not start again by itself.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
+          runbook_url: /runbooks/HostUnitFailed
+          summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not
+            run. See systemctl status {{$labels.name}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostUnitFailed"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostLinkSlow
+        annotations:
+          action: Replace the cable, or try another port of the switch.
+          condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
+          description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s.
+            Backups and volumes on the network get ten times slower.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
+            {{$labels.device}}, slow network alert cleared'
+          runbook_url: /runbooks/HostLinkSlow
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
+        expr: |
+          gjallarhorn:alert:value{alertname="HostLinkSlow"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: HostDiskFull
         annotations:
           action: |-
@@ -1958,8 +2258,9 @@ spec:
           severity: warning
       - alert: SourceStale
         annotations:
-          action: 'See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{
-            else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}`.'
+          action: |-
+            {{if
+            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host: `echo 'KERNEL=="vcio", GROUP="video", MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger --name-match=vcio`.{{else}}See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}`.{{end}}
           condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or
             gjallarhorn_source_up == 0
           description: The exporter cannot read {{$labels.source}}. Old metrics are dropped,
@@ -1971,8 +2272,8 @@ spec:
             data alert cleared'
           runbook_url: /runbooks/SourceStale
           summary: |-
-            {{stripPort $labels.instance}}: no {{if
-            ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end}}. Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}
+            {{stripPort $labels.instance}}: {{if
+            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule{{else}}no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end}}. Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -2021,6 +2322,25 @@ spec:
             end }}'
         expr: |
           gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ExporterConfigRefused
+        annotations:
+          action: 'See the reason: `sudo gjallarhorn-exporter check`.'
+          condition: gjallarhorn_config_refused == 1
+          description: The file has a mistake, has become empty, or may not be read. What
+            you have added to it is not monitored.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterConfigRefused",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: exporter configuration alert cleared'
+          runbook_url: /runbooks/ExporterConfigRefused
+          summary: '{{stripPort $labels.instance}}: exporter cannot use its configuration,
+            the last good one runs. Correct exporter.yaml'
+        expr: |
+          gjallarhorn:alert:value{alertname="ExporterConfigRefused"}and gjallarhorn:alert:lasted>=120
         labels:
           alert_group: ""
           alert_id: ""
@@ -3940,3 +4260,17 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: critical
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-house-hosts
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.5.0
+    release: kube-prometheus-stack
+spec:
+  groups: []

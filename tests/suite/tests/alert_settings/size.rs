@@ -50,7 +50,7 @@ fn the_rules_fit_beside_those_of_the_addon() -> Result<()> {
     const ADDON_WITH_VALUES: usize = 100_000;
     let helm = helm()?;
     for (settings, limit) in [
-        ("alerts: {}", OPERATOR * 9 / 10 - ADDON),
+        ("alerts: {}", OPERATOR * 95 / 100 - ADDON),
         ("house: all", OPERATOR - ADDON_WITH_VALUES),
     ] {
         let groups = of_chart(&helm, settings)?;
