@@ -21,6 +21,7 @@ spec:
     helm:
       valuesObject:
         discordSecret: discord
+        # router: {nodeSelector: {monitoring: "true"}} # choose the node before the first commit
         # Argo CD does not let a chart look for kube-prometheus-stack. For MicroK8s' addon: observability and kube-prom-stack.
         monitoring:
           namespace: monitoring

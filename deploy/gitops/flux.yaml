@@ -19,10 +19,10 @@ metadata: {name: gjallarhorn, namespace: gjallarhorn}
 spec:
   chartRef: {kind: OCIRepository, name: gjallarhorn}
   interval: 1h
-  # Flux waits so long for the pods of a bad commit before it applies the revert.
-  timeout: 2m
   # The Secret, the operator or a node may come later.
-  install: {strategy: {name: RetryOnFailure, retryInterval: 1m}}
-  upgrade: {strategy: {name: RetryOnFailure}}
+  install: {timeout: 2m, strategy: {name: RetryOnFailure, retryInterval: 1m}}
+  # Helm 3 never removes what a failed upgrade has added. Without the wait a bad commit succeeds, so its revert works.
+  upgrade: {disableWait: true, strategy: {name: RetryOnFailure}}
   values:
     discordSecret: discord
+    # router: {nodeSelector: {monitoring: "true"}} # choose the node before the first commit

@@ -49,3 +49,9 @@ fn commits_install_upgrade_and_repair() -> Result<()> {
 fn commits_upgrade_and_repair_the_last_release() -> Result<()> {
     start()?.play_upgrade(LAST_RELEASE, true)
 }
+
+#[test]
+#[ignore = "needs root and a Kubernetes node"]
+fn a_commit_that_adds_something_is_reverted() -> Result<()> {
+    start()?.play_additions()
+}

@@ -24,6 +24,11 @@ const VALUES: &str = "router: {config: {discord: {phone: \
 const WRONG_IMAGE: &str = r"s/^\( *\)discordSecret:.*/&\n\1image: {tag: missing}/";
 const MISSING_SECRET: &str = "s/discordSecret: discord/discordSecret: missing/";
 const BAD_CONFIGURATION: &str = "s/config: {/config: {mention: me, /";
+/// These add something, and each has the reason for which the router's pod then waits.
+const ADDITIONS: [(&str, &str); 2] = [
+    ("secrets: [heartbeat]", "ContainerCreating"),
+    ("nodeSelector: {is: impossible}", "Unschedulable"),
+];
 
 /// A cluster that follows the Git repository `home`, whose clone is `/var/lib/clone`.
 pub(super) struct Cluster {
@@ -165,6 +170,20 @@ impl Cluster {
         Ok(self.node)
     }
 
+    /// Installs by the page, and reverts commits that add something. Helm 3 removes that only if
+    /// their release has not failed.
+    pub(super) fn play_additions(self) -> Result<()> {
+        self.node.shell(&self.step("## 3. Store the webhook")?)?;
+        self.push_and_copy()?;
+        self.commit("")?;
+        self.wait_for_router("")?;
+        for (addition, reason) in ADDITIONS {
+            let mistake = format!("s/router: {{config/router: {{{addition}, config/");
+            self.break_and_revert(&mistake, reason, "healthy")?;
+        }
+        self.router("send-test").map(drop)
+    }
+
     /// Upgrades from 0.3.0, which the commands `install` put into the clone, and reverts three bad
     /// commits. With `has_trial`, the first attempt to upgrade is a bad commit too.
     pub(super) fn play_upgrade(self, install: &str, has_trial: bool) -> Result<()> {
@@ -257,9 +276,7 @@ impl Cluster {
         self.edit(mistake)?;
         let stuck = until(reason, PODS, || {
             let revision = self.pod("metadata.labels.controller-revision-hash").ok()?;
-            let waiting = self
-                .pod("status.containerStatuses[0].state.waiting.reason")
-                .ok()?;
+            let waiting = self.pod("status..reason").ok()?;
             (revision != good && waiting.contains(reason)).then_some(())
         });
         stuck.with_context(|| pods(&self.node))?;
