@@ -17,6 +17,8 @@ alertmanager:
 
 defaultRules:
   rules:
+    # Gjallarhorn's Watchdog stops when its rules are missing. The one in this group would go on, and hide that.
+    general: false
     # The monitoring host reports the disks, memory and clocks of the nodes.
     nodeExporterAlerting: false
     # Gjallarhorn's rules for other exporters report the same.
@@ -24,8 +26,6 @@ defaultRules:
     kubernetesResources: false
     kubernetesStorage: false
   disabled:
-    # Gjallarhorn's Watchdog stops when its rules are missing. This one would go on, and hide that.
-    Watchdog: true
     # The monitoring host reports a node or an API server that is down.
     KubeAPIDown: true
     KubeAPIInstanceUnreachable: true
@@ -38,4 +38,3 @@ defaultRules:
     KubeletDown: true
     PrometheusBadConfig: true
     PrometheusTSDBCompactionsFailing: true
-    TargetDown: true

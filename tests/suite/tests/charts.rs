@@ -1,15 +1,19 @@
 //! A real Kubernetes API server accepts every object of the Helm chart and of the home cluster.
 //! Only `make prove` runs this.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::kubernetes::ApiServer;
 use gjallarhorn_rig::place::checkout;
+use serde_json::json;
+
+use crate::home_cluster::installation::{Installation, Layout, stack_folder};
 
 /// Defines the kinds of the Prometheus operator, Flux and the others.
 const DEFINE: &str = r#"
 tools=$("$checkout/tests/rig/peers/manifests.sh")
 kubectl apply --server-side $(printf ' -f %s' $(ls "$tools"/crds/*.yaml | grep -v fluxcd))
 "$checkout/tests/rig/peers/conda.sh" flux install --export | kubectl apply --server-side -f -
+kubectl wait --for jsonpath='{.status.conditions[0].type}' --timeout=60s crd --all >&2
 kubectl wait --for condition=established --timeout=60s crd --all
 "#;
 
@@ -56,6 +60,7 @@ fn a_real_api_server_accepts_the_chart_and_the_home_cluster() -> Result<()> {
 const ADDON: &str = r#"
 tools=$("$checkout/tests/rig/peers/manifests.sh")
 kubectl apply --server-side -f "$tools/addon" >&2
+kubectl wait --for jsonpath='{.status.conditions[0].type}' --timeout=60s crd --all >&2
 kubectl wait --for condition=established --timeout=60s crd --all >&2
 stack() { # NAMESPACE RELEASE
   kubectl create namespace "$1" >&2
@@ -90,6 +95,10 @@ url() { # NAME SPEC: what the router is told of a Prometheus with these settings
 url plain '{routePrefix: /}'
 url prefixed '{routePrefix: /prometheus}'
 url unreachable '{listenLocal: true}'
+kubectl -n observability patch prometheus kube-prom-stack --type merge \
+  --patch 'spec: {podMonitorSelector: {matchLabels: {app.kubernetes.io/component: monitoring}}}' >&2
+chart
+echo selector "$(count podmonitors -A -l app.kubernetes.io/component=monitoring,release=kube-prom-stack)" "$(count podmonitors -A)" counted
 stack monitoring kube-prometheus-stack
 chart
 installed both
@@ -129,11 +138,40 @@ fn the_addon_of_microk8s_accepts_and_selects_the_chart_and_its_overlay() -> Resu
     ] {
         ensure!(said.contains(url), "{url}: {said}");
     }
+    // Flux' own example selects PodMonitors by a label that the chart has too.
+    ensure!(
+        matches!(counts("selector")[..], [taken, all] if is_whole(taken, all)),
+        "{said}"
+    );
     // A Prometheus that has selected the chart so far keeps it.
     ensure!(
         matches!(counts("both")[..], [0, rules, 0, dashboards] if rules > 0 && dashboards > 0),
         "{said}"
     );
     ensure!(!said.contains("unknown field"), "{said}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server and GJALLARHORN_STACK"]
+fn the_stack_is_accepted_with_each_of_our_files_of_values() -> Result<()> {
+    // The first is that of MicroK8s' addon.
+    for version in ["45.5.0", "88.5.3"] {
+        let server = ApiServer::start()?;
+        server.shell(&format!(
+            "kubectl create namespace observability
+             kubectl apply --server-side $(find '{}' -name 'crd-*.yaml' -printf ' -f %p')
+             kubectl wait --for jsonpath='{{.status.conditions[0].type}}' --timeout=60s crd --all >&2
+             kubectl wait --for condition=established --timeout=60s crd --all",
+            stack_folder(version)?.display()
+        ))?;
+        for layout in [Layout::Addon, Layout::Repository, Layout::MonitoringHost] {
+            let installation = Installation::render(layout, Some(version), &json!({}))?;
+            let objects = installation.stack_objects().to_string();
+            ensure!(objects.contains("PrometheusRule"), "the stack has no rules");
+            let applied = server.apply(&objects);
+            applied.with_context(|| format!("{layout:?} with {version}"))?;
+        }
+    }
     Ok(())
 }

@@ -60,6 +60,7 @@ prometheus-node-exporter:
 
 prometheus:
   prometheusSpec:
+    # If your Prometheus has a volume already, delete `storageSpec` and `retentionSize`: it would delete all metrics above 8 GB.
     # Without a volume, each new pod loses all metrics, and with them the memory of open alerts.
     storageSpec: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}}}
     # A volume of hostpath-storage has no limit of its own.
@@ -68,8 +69,10 @@ prometheus:
     resources: {requests: {memory: 512Mi}}
 
 alertmanager:
+  # Some examples turn it off.
+  enabled: true
   alertmanagerSpec:
-    # For the silences.
+    # For the silences. Delete this if it has a volume already.
     storage: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
     # The Secret with which Alertmanager itself tells you that the router is down. Its key `url` is your Discord webhook with /slack at its end.
     volumes: [{name: router-down, secret: {secretName: router-down, optional: true}}]

@@ -66,6 +66,19 @@ impl Installation {
         Ok(Self { chart, stack })
     }
 
+    /// The objects of the stack, as one list.
+    pub(crate) fn stack_objects(&self) -> Value {
+        let mut objects = Vec::new();
+        for object in self.stack.iter().filter(|one| one.is_object()) {
+            // kubectl takes no list in a list.
+            match object["items"].as_array() {
+                Some(items) => objects.extend(items),
+                None => objects.push(object),
+            }
+        }
+        json!({"apiVersion": "v1", "kind": "List", "items": objects})
+    }
+
     /// The stack's groups of rules, and then ours.
     pub(crate) fn groups(&self) -> Vec<&Value> {
         let objects = self.stack.iter().chain(&self.chart);
@@ -212,7 +225,7 @@ fn relabel(mut labels: Labels, node: u8, steps: &Value) -> Result<Labels> {
     Ok(labels)
 }
 
-fn stack_folder(version: &str) -> Result<PathBuf> {
+pub(crate) fn stack_folder(version: &str) -> Result<PathBuf> {
     for folder in given("GJALLARHORN_STACK")?.split(':') {
         if read(&format!("{folder}/Chart.yaml"))?["version"] == version {
             return Ok(folder.into());
