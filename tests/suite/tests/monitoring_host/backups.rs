@@ -38,7 +38,7 @@ fn add_target(home: &Home, line: &str) -> Result<()> {
 }
 
 #[test]
-#[ignore = "needs root and `make package`, and waits for 20 minutes"]
+#[ignore = "needs root and `make package`, and waits for 10 minutes"]
 fn backups_are_watched_after_two_runs_of_setup_and_a_changed_file_is_applied() -> Result<()> {
     let home = home()?;
     let host = home.first();
@@ -76,6 +76,11 @@ fn backups_are_watched_after_two_runs_of_setup_and_a_changed_file_is_applied() -
     let setup = "gjallarhorn-router setup --yes --discord-webhook-url-file /root/url localhost";
     home.says(setup, 0, &["The setup is complete"])?;
 
+    // By default, a backup that is overdue has an hour to catch up.
+    host.shell(
+        "echo 'alerts: {BackupOverdue: {for: 5m}}' >>/etc/gjallarhorn/alerts.yaml
+         gjallarhorn-router alerts apply",
+    )?;
     add_target(&home, "dumps: {files: {newest-in: /srv/dumps}, every: 24h}")?;
     for command in ["check", "explain backup"] {
         let other = "The service runs with another configuration";
