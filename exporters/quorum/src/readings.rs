@@ -395,6 +395,17 @@ impl Readings {
         }
     }
 
+    /// Whether this exporter has approved the stop of the member at an address.
+    pub(crate) fn is_stop_approved(&self, address: &str, now: Timestamp) -> bool {
+        let mut stops = self.approved_stops.current(now);
+        stops.any(|(approved, _)| approved == address)
+    }
+
+    /// Takes back an approval of which nobody was told.
+    pub(crate) fn withdraw_stop(&mut self, address: &str) {
+        self.approved_stops.remove(address);
+    }
+
     /// Stops that this exporter approved.
     pub(crate) fn approved_stops(&self) -> &ApprovedStops {
         &self.approved_stops

@@ -7,6 +7,7 @@
 mod http;
 mod on_demand;
 pub(crate) mod polls;
+mod safe_to_stop;
 mod saved_state;
 
 #[cfg(test)]
@@ -28,7 +29,7 @@ use crate::config::Config;
 use crate::labels::ETCD;
 use crate::model::node_names::NodeNames;
 use crate::observe;
-use crate::readings::{ApprovedStops, Assessment, Readings, max_age, milliseconds};
+use crate::readings::{ApprovedStops, Assessment, Readings, milliseconds};
 use crate::source::etcd::access;
 use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::{self, ExporterReport, OLDEST_VERSION, VERSION};
@@ -52,10 +53,6 @@ pub const EXPORTERS_POLL: &str = "exporters";
 /// The poll that asks the API servers of Kubernetes.
 pub const KUBERNETES_POLL: &str = "kubernetes";
 
-/// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. If an
-/// exporter does not answer, a requested round takes four deadlines. One such round may have just
-/// begun for an earlier request, so the time must be enough for two rounds.
-const SAFE_TO_STOP_DEADLINES: u32 = 9;
 /// How long another exporter's request waits for a new round of probes, as a multiple of
 /// `deadline`. That exporter gives up after four.
 const PROBE_DEADLINES: u32 = 3;
@@ -77,6 +74,8 @@ pub(crate) struct Shared {
     state: StateStore,
     assessment: Mutex<Option<Arc<Assessment>>>,
     on_demand: OnDemandPolls,
+    /// Held while a stop is being approved.
+    approving: tokio::sync::Mutex<()>,
 }
 
 impl Quorum {
@@ -129,6 +128,7 @@ impl Quorum {
             state,
             assessment: Mutex::default(),
             on_demand: OnDemandPolls::new(&polls),
+            approving: tokio::sync::Mutex::default(),
         };
         Ok(Quorum {
             shared: Arc::new(shared),
@@ -351,43 +351,5 @@ impl Shared {
             disk.last_index = index;
         }
         http::json(200, &ExporterReport { version, ..report })
-    }
-
-    /// Whether a node may be stopped, from readings that are no older than the request.
-    async fn safe_to_stop(&self, node: Option<String>, requested: Timestamp) -> Answer {
-        let Some(node) = node else {
-            return Answer::text(
-                400,
-                "the parameter `node` is missing: a member's id, address, host or host name\n",
-            );
-        };
-        let timeout = SAFE_TO_STOP_DEADLINES * self.config.deadline.get();
-        let all_fresh = self.on_demand.wait_for_all(requested, timeout).await;
-        // Readings that were current at the time of the request still are after the wait.
-        let assessment = lock(&self.readings).assess(requested, &self.config);
-        let response = http::safe_to_stop(
-            &node,
-            &assessment,
-            requested,
-            max_age(self.config.interval.get()),
-        );
-        let response = if all_fresh {
-            response
-        } else {
-            response.not_fresh()
-        };
-        let response = response.with_hosts_to_upgrade(&lock(&self.readings).hosts_to_upgrade());
-        if let Some(address) = &response.approved {
-            // There is no wait between the assessment and this, so of two requests at the same time
-            // the second sees the first.
-            lock(&self.readings).approve_stop(address, requested);
-            self.assess(requested);
-            // The next round of these polls writes the state file. `safe-to-stop` without a running
-            // service ends after the response.
-            self.on_demand
-                .wait(&[RAFT_POLL, ETCD_POLL], Timestamp::now(), DISK_TIMEOUT)
-                .await;
-        }
-        response.to_http()
     }
 }

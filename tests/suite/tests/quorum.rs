@@ -1,6 +1,7 @@
 //! Faults on real clusters of dqlite and etcd: each exporter must report the fault, and a node that
 //! it calls safe to stop must be.
 
+mod at_once;
 mod behind;
 mod damaged;
 mod etcd;

@@ -27,6 +27,11 @@ impl ApprovedStops {
         self.0.insert(address.to_owned(), now);
     }
 
+    /// Removes the approval of the member at an address.
+    pub(super) fn remove(&mut self, address: &str) {
+        self.0.remove(address);
+    }
+
     /// Removes the approvals of nodes that went down or were restarted between two rounds of
     /// probes, and those that expired.
     pub(super) fn remove_stopped(

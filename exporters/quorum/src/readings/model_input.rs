@@ -116,6 +116,11 @@ impl Readings {
         reports.filter(move |(report, _)| report.cluster == config.cluster)
     }
 
+    /// The lowest address whose stop this or another exporter approved.
+    pub(crate) fn first_approved_stop(&self, now: Timestamp, config: &Config) -> Option<String> {
+        self.all_approved_stops(now, config).into_keys().next()
+    }
+
     /// Stops that this or another exporter approved, each with its age.
     fn all_approved_stops(&self, now: Timestamp, config: &Config) -> BTreeMap<String, Duration> {
         let by_others = self

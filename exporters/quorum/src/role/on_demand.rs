@@ -8,6 +8,7 @@ use std::time::Duration;
 use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::role::Nudge;
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use super::lock;
 
@@ -21,8 +22,16 @@ pub(super) struct OnDemandPolls {
     complete_rounds: Mutex<BTreeMap<&'static str, Timestamp>>,
     /// Polls whose next round was requested and must be complete.
     requested: Mutex<BTreeSet<&'static str>>,
+    rounds: Mutex<BTreeMap<&'static str, Rounds>>,
     nudges: BTreeMap<&'static str, Nudge>,
     round_finished: watch::Sender<()>,
+}
+
+/// How many rounds of a poll have begun, and which of them was the last to end.
+#[derive(Clone, Copy, Debug, Default)]
+struct Rounds {
+    begun: u64,
+    ended: u64,
 }
 
 impl OnDemandPolls {
@@ -31,6 +40,7 @@ impl OnDemandPolls {
         OnDemandPolls {
             complete_rounds: Mutex::default(),
             requested: Mutex::default(),
+            rounds: Mutex::default(),
             nudges,
             round_finished: watch::Sender::new(()),
         }
@@ -48,7 +58,8 @@ impl OnDemandPolls {
     }
 
     /// Whether the round that a poll begins now was requested. Then it must be complete.
-    pub(super) fn take_request(&self, poll: &str) -> bool {
+    pub(super) fn take_request(&self, poll: &'static str) -> bool {
+        lock(&self.rounds).entry(poll).or_default().begun += 1;
         lock(&self.requested).remove(poll)
     }
 
@@ -58,7 +69,31 @@ impl OnDemandPolls {
         if complete {
             lock(&self.complete_rounds).insert(poll, began);
         }
+        if let Some(rounds) = lock(&self.rounds).get_mut(poll) {
+            rounds.ended = rounds.begun;
+        }
         self.round_finished.send_replace(());
+    }
+
+    /// Waits for the end of a round that has not begun yet, at most until `deadline`. It need not be
+    /// complete. Returns whether it has ended, or this host has no such poll.
+    pub(super) async fn wait_for_next(&self, poll: &'static str, deadline: Instant) -> bool {
+        let Some(nudge) = self.nudges.get(poll) else {
+            return true;
+        };
+        let rounds = || *lock(&self.rounds).entry(poll).or_default();
+        let mut round_finished = self.round_finished.subscribe();
+        let last = rounds().begun;
+        let waiting = async {
+            while rounds().ended <= last {
+                if rounds().begun == last {
+                    nudge.give();
+                }
+                // This fails only without a sender, and `self` has one.
+                let _ = round_finished.changed().await;
+            }
+        };
+        tokio::time::timeout_at(deadline, waiting).await.is_ok()
     }
 
     /// Waits until every poll has finished a complete round that began after `requested`, at most

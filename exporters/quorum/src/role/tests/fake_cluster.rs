@@ -168,7 +168,16 @@ impl FakeCluster {
         self.exporters.push(serve(move |_| report.clone()));
     }
 
-    /// The same, but only the report after fresh probes has the change.
+    /// Starts an exporter that gives these reports in turn, and then always the last.
+    pub(super) fn exporter_with_reports(&mut self, reports: Vec<String>) {
+        let requests = std::sync::atomic::AtomicUsize::new(0);
+        self.exporters.push(serve(move |_| {
+            let number = requests.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+            reports[number.min(reports.len() - 1)].clone()
+        }));
+    }
+
+    /// Like `exporter`, but only the report after fresh probes has the change.
     pub(super) fn exporter_that_probes(
         &mut self,
         number: usize,

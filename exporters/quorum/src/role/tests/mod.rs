@@ -105,7 +105,7 @@ impl TestRole {
             headers: HeaderMap::new(),
             peer,
         };
-        let reply = self.role.answer(&head, now)?;
+        let mut reply = self.role.answer(&head, now)?;
         // No thread runs the polls here, so the time is paused and every wait for them ends at
         // once.
         let runtime = tokio::runtime::Builder::new_current_thread()
@@ -113,7 +113,16 @@ impl TestRole {
             .start_paused(true)
             .build()
             .unwrap();
-        let response = runtime.block_on(reply);
+        let response = loop {
+            let step = async { tokio::time::timeout(Duration::from_millis(50), &mut reply).await };
+            if let Ok(response) = runtime.block_on(step) {
+                break response;
+            }
+            // An approval needs a round that begins after it.
+            if self.role.shared.approving.try_lock().is_err() {
+                let _ = self.run(EXPORTERS_POLL, now);
+            }
+        };
         Some((
             response.status,
             String::from_utf8(response.body.to_vec()).unwrap(),

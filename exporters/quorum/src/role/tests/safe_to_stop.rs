@@ -189,6 +189,41 @@ fn a_stop_that_another_exporter_approved_counts_too() {
     );
 }
 
+/// The other exporter notes its approval after the first reading, and keeps it or steps back.
+#[test]
+fn of_two_approvals_at_one_moment_at_most_one_stands() {
+    for (steps_back, is_lower, wanted) in [
+        (false, false, 503),
+        (false, true, 503),
+        (true, false, 503),
+        (true, true, 200),
+    ] {
+        let mut cluster = FakeCluster::three();
+        let mut numbers = [0, 2];
+        numbers.sort_by_key(|number| cluster.address(*number));
+        if !is_lower {
+            numbers.reverse();
+        }
+        let [own, other] = numbers;
+        let approval = ApprovedStopReport {
+            address: cluster.address(other),
+            age_milliseconds: 0,
+        };
+        let without = cluster.report(1, |_| ());
+        let with = cluster.report(1, |report| report.approved.push(approval));
+        let last = if steps_back { &without } else { &with }.clone();
+        cluster.exporter_with_reports(vec![without, with, last]);
+        cluster.exporter(2, |_| ());
+        let role = TestRole::new(&cluster, &cluster.config());
+        role.run_all(at(0));
+        let (status, sentence) = role.safe_to_stop(&cluster.address(own), at(0));
+        assert_eq!(status, wanted, "{steps_back} {is_lower}: {sentence}");
+        let readings = lock(&role.role.shared.readings);
+        let is_noted = readings.is_stop_approved(&cluster.address(own), at(0));
+        assert_eq!(is_noted, wanted == 200);
+    }
+}
+
 #[test]
 fn an_approved_stop_ends_when_the_node_was_down_and_is_back() {
     let mut cluster = FakeCluster::three();
