@@ -17,7 +17,8 @@ pub(super) type Parsed = (Disk, Result<Option<Reading>, Failure>);
 /// The samples of all disks at `now`, in seconds since 1970.
 pub(super) fn samples(disks: &[Parsed], gone: &[Disk], now: u64) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
-    samples.push(&f::GONE_COUNT, [], gone.len() as u64);
+    let missed = gone.iter().filter_map(Disk::missed_since);
+    samples.push(&f::GONE_COUNT, [], missed.count() as u64);
     for disk in gone {
         samples.push_some(&f::GONE, [&disk.serial, &disk.name], disk.missed_since());
     }

@@ -98,18 +98,21 @@ pub(super) struct Disk {
     /// Whether it is expected to stay.
     #[serde(default, skip_serializing_if = "Stay::is_free")]
     pub(super) stay: Stay,
+    /// When it became a member of a volume, until it has taken the place of another disk.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) joined: Option<u64>,
 }
 
 /// Whether a disk may go.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum Stay {
-    /// It is on USB, was never read, or was replaced or excused.
+    /// It is in no volume, was never read, or was replaced or excused.
     #[default]
     Free,
-    /// It is built in.
+    /// It is a member of a volume: of a RAID controller, md or LVM.
     Fixed,
-    /// It was built in, and the run at this time has not found it.
+    /// It was a member, and the run at this time has not found it.
     Missed(u64),
 }
 
@@ -219,6 +222,11 @@ impl Disk {
                 Ok(Some(reading))
             }
         }
+    }
+
+    /// Whether it is in a volume of a RAID controller.
+    pub(super) fn is_behind_controller(&self) -> bool {
+        self.device.starts_with("megaraid,")
     }
 
     /// Since when it is missed.

@@ -1,6 +1,7 @@
 //! Disks that disappear, and failed reads that only the log of errors has.
 
 use super::*;
+use crate::smart::readings::FILE;
 
 /// A volume of four disks behind a PERC, after one run.
 fn perc() -> Machine {
@@ -18,6 +19,13 @@ impl Machine {
         self.answers(&format!("megaraid,{number}"), &output);
     }
 
+    /// Makes the first partition of a disk a member of `volume`, which is `md0` or `dm-0`.
+    fn join(&self, name: &str, volume: &str) {
+        self.write("sys/class/block/dm-0/dm/uuid", "LVM-n1Yc7V\n");
+        self.write(&format!("sys/class/block/{name}/{name}1/partition"), "1");
+        self.write(&format!("sys/class/block/{name}1/holders/{volume}"), "");
+    }
+
     fn lose(&self, name: &str) {
         lock(&self.disks).remove(name).unwrap();
     }
@@ -27,6 +35,10 @@ impl Machine {
         self.use_disk("sda");
         self.run(600);
         let samples = self.samples("smart_disk_gone_timestamp_seconds{serial=\"");
+        assert_eq!(
+            self.samples("smart_disks_gone "),
+            [samples.len().to_string()]
+        );
         let serials = samples.iter().filter_map(|line| line.split('"').next());
         serials.map(str::to_owned).collect()
     }
@@ -67,17 +79,113 @@ fn one_new_disk_replaces_one() {
 }
 
 #[test]
-fn a_usb_disk_and_an_ignored_one_are_not_missed_and_replace_none() {
+fn a_disk_in_no_volume_and_an_ignored_one_are_not_missed_and_replace_none() {
     let mut machine = perc();
     machine.plug("sdb", &hard_disk("SATA0001", 0));
-    machine.missed();
-    machine.unplug("sdb");
     machine.block("sdc", "usb2/9:0:0:0", "USB00001");
     machine.answers("sdc", &hard_disk("USB00001", 0));
-    assert_eq!(machine.missed(), ["SATA0001"]);
+    machine.join("sdc", "dm-0");
+    machine.lose("megaraid,2");
+    assert_eq!(machine.missed(), ["SAS00002"]);
+    machine.unplug("sdb");
     machine.unplug("sdc");
     machine.config = "ignore: ['megaraid,3']";
-    assert_eq!(machine.missed(), ["SATA0001"]);
+    assert_eq!(machine.missed(), ["SAS00002"]);
+}
+
+#[test]
+fn a_member_of_md_or_lvm_is_missed_also_below_luks() {
+    for volume in ["md0", "dm-0", "dm-1"] {
+        let mut machine = perc();
+        machine.write("sys/class/block/dm-1/dm/uuid", "CRYPT-LUKS2-4f1c\n");
+        machine.write("sys/class/block/dm-1/holders/dm-0", "");
+        machine.plug("sdb", &hard_disk("SATA0001", 0));
+        machine.join("sdb", volume);
+        machine.missed();
+        machine.unplug("sdb");
+        assert_eq!(machine.missed(), ["SATA0001"], "{volume}");
+    }
+}
+
+#[test]
+fn a_new_member_of_md_counts_when_the_array_is_whole() {
+    let mut machine = Machine::new();
+    for (name, serial) in [("sda", "SATA0001"), ("sdb", "SATA0002")] {
+        machine.plug(name, &hard_disk(serial, 0));
+        machine.join(name, "md0");
+    }
+    machine.missed();
+    machine.unplug("sdb");
+    machine.write("sys/class/block/md0/md/degraded", "1\n");
+    machine.plug("sdc", &hard_disk("SATA0003", 0));
+    machine.join("sdc", "md0");
+    assert_eq!(machine.missed(), ["SATA0002"]);
+    machine.run(5 * 86_400);
+    machine.write("sys/class/block/md0/md/degraded", "0\n");
+    assert_eq!(machine.missed(), [""; 0]);
+}
+
+#[test]
+fn a_new_member_may_come_some_days_before_the_old_one_goes() {
+    for (days, wanted) in [(0, vec![]), (2, vec![]), (4, vec!["SAS00002"])] {
+        let mut machine = perc();
+        machine.member(7, "SAS00009");
+        machine.missed();
+        machine.run(days * 86_400);
+        machine.lose("megaraid,2");
+        assert_eq!(machine.missed(), wanted, "{days}");
+        machine.lose("megaraid,1");
+        assert_eq!(machine.missed().len(), wanted.len() + 1, "{days}");
+    }
+}
+
+#[test]
+fn a_member_of_a_new_volume_is_missed() {
+    let mut machine = perc();
+    machine.member(6, "SAS00008");
+    machine.missed();
+    machine.member(7, "SAS00009");
+    machine.missed();
+    machine.lose("megaraid,6");
+    assert_eq!(machine.missed(), ["SAS00008"]);
+}
+
+#[test]
+fn a_system_disk_may_be_cloned() {
+    let mut machine = Machine::new();
+    machine.plug("sda", &hard_disk("SATA0001", 0));
+    machine.join("sda", "dm-0");
+    machine.run(0);
+    machine.plug("sdb", &hard_disk("SATA0002", 0));
+    machine.run(600);
+    machine.unplug("sda");
+    machine.join("sdb", "dm-0");
+    machine.run(10 * 86_400);
+    assert_eq!(machine.samples("smart_disks_gone "), ["0"]);
+}
+
+#[test]
+fn an_idle_volume_is_not_missed_when_its_controller_gets_another_number() {
+    let mut machine = perc();
+    (0..4).for_each(|number| {
+        let output = hard_disk(&format!("SATA000{number}"), 0);
+        machine.answers(&format!("megaraid,{number}"), &output);
+    });
+    machine.missed();
+    let file = machine.root.path().join(FILE);
+    let stored = bounded::read_text(&file, 1 << 20).unwrap();
+    let other = |text: String, number| {
+        text.replace(
+            &format!("megaraid,{number} 0\""),
+            &format!("megaraid,{number} 5\""),
+        )
+    };
+    let renumbered = (0..4).fold(stored.clone(), other);
+    assert_ne!(renumbered, stored);
+    fs::write(file, renumbered).unwrap();
+    machine.run(600);
+    assert_eq!(machine.samples("smart_disks_gone "), ["0"]);
+    assert_eq!(machine.samples("smart_disk_info{serial=\"SATA").len(), 4);
 }
 
 #[test]

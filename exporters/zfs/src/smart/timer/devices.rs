@@ -1,9 +1,13 @@
 //! Finds the disks that smartctl can be asked about, in sysfs. No disk is opened.
 
+use std::collections::BTreeSet;
+
 use gjallarhorn_host::root::Root;
 
+use super::volumes;
 use crate::disks::{Host, Identity, Medium};
 use crate::smart::parse::Scan;
+use crate::smart::readings::Disk;
 
 /// `megaraid_sas` puts physical disks on the first two channels, so many on each, and virtual disks
 /// on the others.
@@ -27,7 +31,8 @@ pub(super) struct Device {
     pub(super) blocks: Vec<String>,
     /// Whether it is a stick or a card.
     pub(super) is_removable: bool,
-    pub(super) is_usb: bool,
+    /// Whether it is a member of a volume of a RAID controller, of md or of LVM.
+    pub(super) is_member: bool,
     /// Whether the kernel has suspended it. To open it would wake it.
     pub(super) is_suspended: bool,
 }
@@ -65,7 +70,7 @@ pub(super) fn all(root: &Root, scan: &Scan, boot: &str) -> Vec<Device> {
     disks.chain(nvme).chain(raid).collect()
 }
 
-fn text(root: &Root, path: &str) -> Option<String> {
+pub(super) fn text(root: &Root, path: &str) -> Option<String> {
     root.text(path, 4096)
         .ok()
         .map(|text| text.trim().to_owned())
@@ -82,10 +87,11 @@ fn block_device(root: &Root, name: &str, identity: &Identity, boot: &str) -> Dev
     };
     let place = root.end_of(&format!("sys/class/block/{name}/device"));
     let slot = identity.slot.as_deref().unwrap_or_default();
+    let is_usb = place.is_ok_and(|place| place.contains("/usb")) || slot.contains("-usb");
     Device {
         name: name.to_owned(),
         key,
-        is_usb: place.is_ok_and(|place| place.contains("/usb")) || slot.contains("-usb"),
+        is_member: volumes::is_member(root, name, is_usb),
         path: format!("/dev/{name}"),
         kind: None,
         identity: identity.clone(),
@@ -116,6 +122,7 @@ fn nvme(root: &Root, name: &str, host: &Host) -> Option<Device> {
             file("address").unwrap_or_default()
         ),
         path: format!("/dev/{name}"),
+        is_member: drive.is_some_and(|drive| volumes::is_member(root, &drive.device, false)),
         identity: Identity {
             serial,
             model: file("model"),
@@ -156,12 +163,40 @@ fn behind_raid(host: u32, disk: u32, places: &[RaidPlace]) -> Option<Device> {
             key: format!("megaraid,{disk} {host}"),
             path: format!("/dev/bus/{host}"),
             kind: Some(format!("megaraid,{disk}")),
+            is_member: true,
             blocks: places()
                 .filter(|place| place.disk.is_none())
                 .map(|place| place.block.clone())
                 .collect(),
             ..Device::default()
         })
+}
+
+/// Gives the `earlier` disks of a RAID controller its present number, which the kernel may choose
+/// anew at a boot. Of several controllers, nothing tells which is which.
+pub(super) fn renumber(earlier: &mut [Disk], devices: &[Device]) {
+    let controller = |key: &str| {
+        let (_, number) = key.strip_prefix("megaraid,")?.split_once(' ')?;
+        Some(number.to_owned())
+    };
+    let before: BTreeSet<String> = earlier
+        .iter()
+        .filter_map(|one| controller(&one.key))
+        .collect();
+    let now: BTreeSet<String> = devices
+        .iter()
+        .filter_map(|one| controller(&one.key))
+        .collect();
+    if before.len() != 1 || now.len() != 1 {
+        return;
+    }
+    let number: String = now.into_iter().collect();
+    for disk in earlier
+        .iter_mut()
+        .filter(|disk| disk.is_behind_controller())
+    {
+        disk.key = format!("{} {number}", disk.device);
+    }
 }
 
 impl Device {

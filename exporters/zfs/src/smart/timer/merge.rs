@@ -42,7 +42,13 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
         }
     }
     disk.medium = disk.medium.or(device.identity.medium);
-    let is_fixed = disk.read.is_some() && !device.is_removable && !device.is_usb;
+    // Pools and `/etc/fstab` tell of the other disks.
+    let is_fixed = disk.read.is_some() && device.is_member;
+    // The disks of the first run have replaced none.
+    let came_later = earlier.iter().any(|old| old.first_seen < disk.first_seen);
+    if is_fixed && came_later && disk.stay == Stay::Free {
+        disk.joined = Some(run.now);
+    }
     disk.stay = if is_fixed { Stay::Fixed } else { Stay::Free };
     let kind = disk
         .kind

@@ -6,6 +6,7 @@ mod devices;
 mod merge;
 mod missed;
 mod smartctl;
+mod volumes;
 
 use std::fs;
 use std::io;
@@ -144,6 +145,7 @@ fn read_all(
         &run.scan,
         readings.boot.as_deref().unwrap_or_default(),
     );
+    devices::renumber(earlier, &devices);
     let known = |device: &Device| earlier.iter().find(|disk| disk.key == device.key);
     let is_ignored = |device: &Device, disk| {
         run.config
@@ -197,7 +199,7 @@ fn read_all(
         .collect();
     readings.disks = merge::named(disks, &devices, bays);
     earlier.retain(|old| readings.disks.iter().all(|new| new.serial != old.serial));
-    missed::update(run, earlier, &readings.disks, &devices);
+    missed::update(run, earlier, &mut readings.disks, &devices);
     Ok(())
 }
 
