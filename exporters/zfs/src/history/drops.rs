@@ -3,9 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_zfs::parse::model::{Class, Pool, ScanFunction, ScanResult, Vdev, VdevState};
+use gjallarhorn_zfs::parse::model::{
+    Class, Pool, ScanFunction, ScanResult, Vdev, VdevKind, VdevState,
+};
 
-use super::outdated::was_written;
+use super::outdated::{waits_for_resilver, was_written};
 
 /// A disk that is away for longer has made its pool ring.
 const MOMENT_SECONDS: u64 = 60;
@@ -36,10 +38,13 @@ impl Drops {
         let has_data = |disk: &&Vdev| !matches!(disk.class, Class::Spare | Class::Cache);
         let leaves = pool.vdevs().filter(|vdev| vdev.is_leaf()).filter(has_data);
         let disks: Vec<_> = leaves.filter_map(|one| Some((one.guid?, one))).collect();
-        // The resilver of a new or returned disk may repair blocks on the others.
-        let is_explained = disks.iter().any(|(guid, disk)| {
+        let is_new = |(guid, disk): &&(u64, &Vdev)| {
             disk.serves() == Some(true) && !matches!(before.get(guid), Some(Sight::Whole(_)))
-        });
+        };
+        let new: Vec<u64> = disks.iter().filter(is_new).map(|(guid, _)| *guid).collect();
+        // The resilver of a new or returned disk may repair blocks on the others. But zed attaches
+        // a spare to a disk because that was away.
+        let is_explained = |disk: u64| new.iter().any(|new| !is_spare_of(pool, *new, disk));
         let start = pool.scan.as_ref().and_then(|scan| scan.start);
         let resilver = match &pool.scan {
             Some(scan) if scan.function == ScanFunction::Resilver => Some(scan.result),
@@ -60,8 +65,13 @@ impl Drops {
                     }
                     continue;
                 }
+                // Only a disk that has missed writes needs a resilver.
+                Some(Sight::Whole(_)) if waits_for_resilver(disk) => {
+                    dropped.insert(guid);
+                    continue;
+                }
                 Some(Sight::Whole(last))
-                    if last != start && resilver.is_some() && !is_explained =>
+                    if last != start && resilver.is_some() && !is_explained(guid) =>
                 {
                     if was_written(disk) {
                         dropped.insert(guid);
@@ -78,4 +88,15 @@ impl Drops {
         }
         dropped
     }
+}
+
+/// Whether `spare` is attached to `disk` as a hot spare. Both are guids.
+fn is_spare_of(pool: &Pool, spare: u64, disk: u64) -> bool {
+    let mut pairs = pool.vdevs().filter(|vdev| vdev.kind == VdevKind::Sparing);
+    pairs.any(|pair| match &pair.children[..] {
+        [first, others @ ..] if first.guid == Some(disk) => {
+            others.iter().any(|other| other.guid == Some(spare))
+        }
+        _ => false,
+    })
 }

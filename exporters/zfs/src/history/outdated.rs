@@ -67,11 +67,7 @@ fn is_outdated(
     let Some(serves) = disk.serves() else {
         return known.contains_key(&guid);
     };
-    let waits = disk
-        .stats
-        .as_ref()
-        .is_some_and(|stats| stats.resilver_deferred == Some(true));
-    if !serves || waits {
+    if !serves || waits_for_resilver(disk) {
         known.insert(
             guid,
             Outdated {
@@ -100,6 +96,13 @@ fn is_outdated(
         known.remove(&guid);
     }
     !is_over
+}
+
+/// Whether the disk gets its resilver only after the one that is running.
+pub(super) fn waits_for_resilver(disk: &Vdev) -> bool {
+    disk.stats
+        .as_ref()
+        .is_some_and(|stats| stats.resilver_deferred == Some(true))
 }
 
 /// Whether the last scan wrote to this disk. Otherwise it was the resilver of another disk.

@@ -5,6 +5,7 @@ use gjallarhorn_host::testing::put;
 use super::returning_disk::{VDEV_SCAN_PROCESSED, change};
 use super::*;
 
+const VDEV_RESILVER_DEFERRED: usize = 33;
 const REMOVED: u64 = 3;
 const FAULTED: u64 = 5;
 const ONLINE: u64 = 7;
@@ -15,6 +16,8 @@ struct Host {
     stage: Stage,
     /// Function, state and start of the last scan.
     scan: [u64; 3],
+    /// Whether the disk waits for a resilver.
+    is_deferred: bool,
 }
 
 impl Host {
@@ -25,6 +28,7 @@ impl Host {
             stage: Stage::new(root.path(), &Config::default()),
             root,
             scan: [1, 2, 500],
+            is_deferred: false,
         };
         assert_eq!(host.earlier(state, errors), "");
         host
@@ -45,6 +49,7 @@ impl Host {
             if words[1] == REMOVED {
                 (words[1], words[20]) = (state, errors);
                 words[VDEV_SCAN_PROCESSED] = if self.scan[0] == 2 { 4096 } else { 0 };
+                words[VDEV_RESILVER_DEFERRED] = self.is_deferred.into();
             }
         });
         change(&mut report, "scan_stats", |words| {
@@ -186,4 +191,15 @@ fn a_resilver_that_a_person_has_caused_is_no_drop() {
     host.scan = [2, 2, 700];
     host.earlier(ONLINE, 0);
     assert_eq!(host.drops(), "", "after an import");
+}
+
+/// While another resilver runs, the disk is not written, and only waits for its own.
+#[test]
+fn a_disk_that_waits_for_a_resilver_was_away() {
+    let mut host = Host::with(ONLINE, 20);
+    host.is_deferred = true;
+    for _ in 0..2 {
+        assert_eq!(host.earlier(ONLINE, 0), "online 20");
+        assert_eq!(host.drops(), "1");
+    }
 }
