@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::exporter::Exporter;
-use gjallarhorn_service::health::Health;
+use gjallarhorn_service::health::{Health, SourceReport};
 use gjallarhorn_service::http::{Head, Reply};
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{ChildMain, Pace, Poll, Propose, Role, Unread};
@@ -15,11 +15,12 @@ use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::source::kernel;
 
-pub use crate::config::Config;
+use crate::config::Config;
 use crate::coverage::Coverage;
 use crate::explain;
 pub use crate::families::TABLE;
 use crate::model::read_back::Progress;
+pub use crate::pings;
 use crate::pings::Pings;
 use crate::role::{Backup, MOST_TARGETS, TARGETS};
 use crate::source::zfs::check;
@@ -157,10 +158,11 @@ impl Role for Backup {
     }
 
     fn unread(&self, now: Timestamp) -> Vec<Unread> {
-        // A person has named each target, so one that is absent counts too.
+        // A person has named each target and the key of pings, so one that is absent counts too.
         let is_target = |item: &str| self.targets.iter().any(|target| target.name == item);
+        let is_named = |row: &SourceReport| row.source == pings::SOURCE || is_target(&row.item);
         let mut rows = self.results.health(now);
-        rows.retain(|row| row.has_failed() || (row.failure().is_some() && is_target(&row.item)));
+        rows.retain(|row| row.has_failed() || (row.failure().is_some() && is_named(row)));
         let mut unread = Vec::from_iter(rows.iter().map(Unread::from));
         for target in &self.targets {
             let (state, _) = target.state();
