@@ -41,7 +41,6 @@ impl FailureKind {
             io::ErrorKind::TimedOut => FailureKind::Timeout,
             io::ErrorKind::InvalidData => FailureKind::Malformed,
             io::ErrorKind::Unsupported => FailureKind::Unsupported,
-            io::ErrorKind::BrokenPipe | io::ErrorKind::UnexpectedEof => FailureKind::Lost,
             _ => FailureKind::Refused,
         }
     }

@@ -312,7 +312,7 @@ pub(super) fn failure_kind(error: &Error) -> FailureKind {
         Kind::Timeout => FailureKind::Timeout,
         Kind::Dns => FailureKind::Absent,
         Kind::Connect | Kind::Tls => FailureKind::Refused,
-        Kind::Reset => FailureKind::Lost,
+        Kind::Reset => FailureKind::Refused,
         Kind::BodyTooLarge => FailureKind::Oversized,
         Kind::Malformed | Kind::Unusable => FailureKind::Malformed,
     }

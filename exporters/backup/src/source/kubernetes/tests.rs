@@ -151,7 +151,7 @@ fn half_an_answer_is_no_list() {
     let whole = response(200, r#"{"items": [], "metadata": {}}"#);
     assert_eq!(
         failure(whole[..whole.len() - 5].to_owned()).0,
-        FailureKind::Lost
+        FailureKind::Refused
     );
     for body in ["", "{}", r#"{"items": ["#, "<html>a proxy</html>"] {
         assert_eq!(

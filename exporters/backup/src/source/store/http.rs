@@ -108,8 +108,9 @@ pub(crate) fn failure_kind(error: ErrorKind) -> FailureKind {
     match error {
         ErrorKind::Timeout => FailureKind::Timeout,
         // `absent` would say that the file was deleted, or that there is no such cluster.
-        ErrorKind::Dns | ErrorKind::Connect | ErrorKind::Tls => FailureKind::Refused,
-        ErrorKind::Reset => FailureKind::Lost,
+        ErrorKind::Dns | ErrorKind::Connect | ErrorKind::Tls | ErrorKind::Reset => {
+            FailureKind::Refused
+        }
         ErrorKind::BodyTooLarge => FailureKind::Oversized,
         ErrorKind::Malformed | ErrorKind::Unusable => FailureKind::Malformed,
     }

@@ -249,7 +249,7 @@ fn a_truncated_or_oversized_response_is_an_error() {
     for (response, kind) in [
         (
             "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: 100\r\n\r\n<ListBucketResult>",
-            FailureKind::Lost,
+            FailureKind::Refused,
         ),
         (
             "HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n<ListBucketResult><Contents>",
