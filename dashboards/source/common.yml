@@ -93,8 +93,13 @@ terms:
 
   # Hosts, from the host role or else from node_exporter.
 
-  # The hosts on which the rules see the fault of the alerts %1, by the user's own thresholds.
-  at_fault: group by (instance) (gjallarhorn:alert:state{alertname=~"%1",alert_state="fault"})
+  # Where the rules see the fault of the alerts %1, by the user's own thresholds. No dashboard has a threshold of its own.
+  faults: gjallarhorn:alert:state{@host,alertname=~"%1",alert_state="fault"} or ALERTS{@host,alertname=~"%1"}
+  at_fault: group by (instance) (@faults(%1))
+  disk_at_fault: group by (instance, mountpoint) (host_filesystem_size_bytes{@} and on (instance, device) @faults(%1))
+  pool_at_fault: group by (instance, pool) (@faults(%1))
+  # 0 for each of %1, if the rules work.
+  judged: 0 * %1 and on () @proven
   # As in HostMemoryLow: the ARC above its minimum is free.
   memory_free: >-
     @scraped(host_memory_usable_bytes) / host_memory_size_bytes
@@ -133,6 +138,9 @@ terms:
       or 1 + 0 * zfs_pool_removed_timestamp_seconds{%1} and zfs_pool_imported == 0
       or 4 + (zfs_pool_imported{%1} == 0) unless zfs_pool_removed_timestamp_seconds
     )
+  pool_space: >-
+    3 * @pool_at_fault(ZfsPoolFull) or 2 * @pool_at_fault(ZfsPoolCapacity) or @pool_at_fault(ZfsPoolFillingUp)
+    or @judged(group by (instance, pool) (zfs_pool_available_bytes{%1}))
   # -2 is a pool that was built without redundancy, such as one USB disk. That is no fault.
   can_lose: >-
     min by (instance, pool) (

@@ -12,8 +12,8 @@ rows:
       - kind: stat
         title: Problems
         about: >-
-          A file system is gone if /etc/fstab lists it and it is not mounted, or if it gives I/O errors. Memory is low below 5 %. These
-          limits are fixed; the alerts have their own settings.
+          A file system is gone if /etc/fstab lists it and it is not mounted, or if it gives I/O errors. Space and memory are low
+          if the rules of their alerts say so.
         steps: [green, orange 1]
         ask:
           - expr: >-
@@ -21,8 +21,8 @@ rows:
             legend: Disks gone
             steps: [green, red 1]
           - {expr: "sum(host_filesystem_became_readonly{@})", legend: Disks read-only, steps: [green, red 1]}
-          - {expr: "sum(@space_used > bool 0.9)", legend: Disks over 90 % full}
-          - {expr: "sum(@memory_used > bool 0.95)", legend: Hosts low on memory}
+          - {expr: "count(@disk_at_fault(HostDiskFull|HostDiskFilling)) or @judged(count(@space_used))", legend: Disks low on space}
+          - {expr: "count(@at_fault(HostMemoryLow)) or @judged(count(@memory_used))", legend: Hosts low on memory}
       - kind: table
         title: Hosts
         about: >-
@@ -67,10 +67,10 @@ rows:
                 or 5 + (host_filesystem_mounted{@} == 0)
                 or 4 * (host_filesystem_became_readonly{@} == 1)
               )
-              or 3 + 0 * (@space_used > 0.99)
-              or 2 + 0 * (@space_used > 0.9)
-              or 1 + 0 * (@inodes_used > 0.9)
-              or 0 * @space_used
+              or 3 * @disk_at_fault(HostDiskFull)
+              or 2 * @disk_at_fault(HostDiskFilling)
+              or @disk_at_fault(HostInodesLow)
+              or @judged(@space_used)
           - {expr: "@space_used"}
           - {expr: "@space_left"}
           - {expr: "@grown(1d)"}
@@ -80,7 +80,7 @@ rows:
         columns:
           - of: A
             as: State
-            words: {0: ok green, 1: few inodes orange, 2: over 90 % orange, 3: full red, 4: read-only red, 5: unmounted red, 6: I/O errors red}
+            words: {0: ok green, 1: few inodes orange, 2: low orange, 3: full red, 4: read-only red, 5: unmounted red, 6: I/O errors red}
           - {of: instance, as: Host}
           - {of: mountpoint, as: Mounted at, fits: 16}
           - {of: B, as: Used, unit: percentunit}
@@ -93,7 +93,6 @@ rows:
         title: Space used
         about: What is reserved for root counts as used.
         unit: percentunit
-        steps: [green, orange 0.9]
         ask: [{expr: "@space_used", legend: "{{instance}} {{mountpoint}}"}]
       - kind: lines
         title: Growth in this time
@@ -114,12 +113,10 @@ rows:
         title: Memory used
         about: What programs cannot get any more. ZFS' cache counts as free. A line that only rises is a program that leaks.
         unit: percentunit
-        steps: [green, orange 0.95]
         ask: [{expr: "@memory_used", legend: "{{instance}}"}]
       - kind: lines
         title: Load per CPU
         about: Above 1, programs wait. If little CPU is used at that time, they wait for a disk.
-        steps: [green, orange 1]
         ask: [{expr: "@load", legend: "{{instance}}"}]
       - kind: lines
         title: Temperature of the CPU

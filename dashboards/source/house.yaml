@@ -158,13 +158,15 @@ rows:
           - {expr: "@pool_state(@host)"}
           - {expr: "@can_lose(@host)"}
           - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes)"}
+          - {expr: "@pool_space(@host)"}
         columns:
           - of: A
             as: State
             words: {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: unavailable red}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
+          - {of: C, as: Full, unit: percentunit}
+          - {of: D, as: Space, words: {0: ok green, 1: filling orange, 2: low orange, 3: full red}}
           - {of: B, as: Can lose, steps: [red, green 1], words: {"-2": 0 as built blue}}
       - kind: table
         title: Backups
@@ -224,7 +226,7 @@ rows:
         about: Of those in the cluster, and those that websites show.
         size: [6, 3]
         unit: "suffix: days"
-        steps: [red, orange 7, green 14]
+        steps: [blue]
         ask:
           - expr: >-
               floor((min(certmanager_certificate_expiration_timestamp_seconds > 0 or house_certificate_expiry_timestamp_seconds) - time()) / 86400)
@@ -255,7 +257,7 @@ rows:
         about: As the UPS estimates it for the current load.
         size: [6, 3]
         unit: s
-        steps: [red, orange 300, green 600]
+        steps: [blue]
         role: house
         by: [ups]
         known: house_ups_up

@@ -24,14 +24,13 @@ rows:
                 or rpi_throttle_active{@,condition="under_voltage"}
               )
             legend: Supply drops
-            steps: [green, orange 1, red 10]
             gaps: >-
               @gaps(pi)
               or rpi_undervoltage_detector_present{@} == 1 unless on (instance) rpi_throttle_active{condition="under_voltage"}
           - expr: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
             legend: Hottest
             unit: celsius
-            steps: [green, orange 75, red 80]
+            steps: [blue]
       - kind: table
         title: The boards
         about: The worst that the firmware says of each now. Only a Pi 5 measures its supply, and a Zero cannot notice a weak one.
@@ -40,7 +39,8 @@ rows:
         known: "rpi_board_info{@}"
         ask:
           - expr: >-
-              max by (instance) (
+              5 * @at_fault(PiTooHot)
+              or max by (instance) (
                 4 * rpi_throttle_active{@,condition="under_voltage"}
                 or 3 * rpi_throttle_active{@,condition=~"throttled|frequency_capped"}
                 or 2 * rpi_throttle_active{@,condition="soft_temperature_limit"}
@@ -56,10 +56,10 @@ rows:
         columns:
           - of: A
             as: State
-            words: {0: ok green, 1: no detector blue, 2: soft limit orange, 3: slowed down orange, 4: weak supply red}
+            words: {0: ok green, 1: no detector blue, 2: soft limit orange, 3: slowed down orange, 4: weak supply red, 5: too hot red}
           - {of: instance, as: Host}
-          - {of: B, as: Chip, unit: celsius, steps: [green, orange 75, red 80]}
-          - {of: C, as: Supply, unit: volt, steps: [red, orange 4.7, green 4.8]}
+          - {of: B, as: Chip, unit: celsius}
+          - {of: C, as: Supply, unit: volt}
           - {of: D, as: Weak since boot, words: {0: no green, 1: yes orange}}
           - {of: E, as: CPU clock, unit: hertz}
           - {of: model, as: Model, fits: 31}
@@ -113,7 +113,6 @@ rows:
         title: Chip
         about: The firmware's word, and the kernel's where the firmware cannot be asked.
         unit: celsius
-        steps: [green, orange 80, red 85]
         ask:
           - expr: 'rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"}'
             legend: "{{instance}} {{sensor}}"
@@ -150,7 +149,6 @@ rows:
         title: What arrives at the board
         about: Pi 5 only. Below 4.8 V the cable is too long or too thin.
         unit: volt
-        steps: [red, green 4.8]
         ask: [{expr: "rpi_supply_volts{@}", legend: "{{instance}}"}]
       - kind: timeline
         title: Under-voltage, as the kernel says it
@@ -175,7 +173,7 @@ rows:
           - {expr: "max by (instance) (rpi_usb_over_current_at_boot{@})"}
           - {expr: "max by (instance) (rpi_rtc_battery_volts{@})"}
         columns:
-          - {of: A, as: Promised, unit: amp, steps: [orange, green 5]}
+          - {of: A, as: Promised, unit: amp}
           - {of: instance, as: Host}
           - {of: B, as: Full USB current, words: {0: no orange, 1: yes green}}
           - {of: C, as: USB drew too much, words: {0: no green, 1: yes red}}

@@ -170,7 +170,6 @@ rows:
       - kind: lines
         title: Entries behind the furthest
         about: From 1,024 on a voter counts as dead. Spares hold no log by design.
-        steps: [green, red 1024]
         ask:
           - expr: "max by (cluster) (quorum_raft_last_index{@}) - on (cluster) group_right quorum_raft_last_index{@}"
             legend: "{{cluster}} {{instance}}"
@@ -223,7 +222,7 @@ rows:
         known: "quorum_certificate_not_after_timestamp_seconds{@}"
         ask: [{expr: "(min by (instance, file) (quorum_certificate_not_after_timestamp_seconds{@}) - time())"}]
         columns:
-          - {of: A, as: Left, unit: s, steps: [red, orange 604800, green 2592000]}
+          - {of: A, as: Left, unit: s}
           - {of: file, as: File, fits: 12}
           - {of: instance, as: Host}
       - kind: table

@@ -122,7 +122,7 @@ rows:
         columns:
           - {of: A, as: Messages, words: {0: "refuses red", 1: "takes green"}}
           - {of: target, as: Target}
-          - {of: B, as: Oldest waits, unit: s, steps: [green, orange 30, red 120]}
+          - {of: B, as: Oldest waits, unit: s}
           - {of: instance, as: Router}
       - kind: stat
         title: Router
@@ -140,7 +140,7 @@ rows:
           - expr: max(gjallarhorn_router_last_webhook_age_seconds{@host})
             legend: Longest silence of a sender
             unit: s
-            steps: [green, red 300]
+            steps: [blue]
             gaps: *routers
       - kind: lines
         title: Deliveries

@@ -22,7 +22,7 @@ rows:
         title: Pools
         about: >-
           "Can lose" is the disks that may still fail in the weakest vdev. "Full in" needs four days of data, and growth on each of
-          them. The alert about a scrub comes after 35 days.
+          them. "Space" and "Scrub" are what the rules of their alerts say.
         size: [14, 7]
         by: [instance, pool]
         known: "zfs_pool_expected{@}"
@@ -38,6 +38,8 @@ rows:
               )
               and on (instance, pool) zfs_pool_available_bytes{@}
           - {expr: "floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)"}
+          - {expr: "@pool_space(@)"}
+          - {expr: "@pool_at_fault(ZfsScrubOverdue) or @judged(group by (instance, pool) (zfs_pool_state{@}))"}
         columns:
           - of: A
             as: State
@@ -45,9 +47,11 @@ rows:
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
           - {of: B, as: Can lose, steps: [red, green 1], words: {"-2": 0 as built blue}}
-          - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
-          - {of: D, as: Full in, unit: "suffix: days", steps: [orange, green 30], words: {365: over a year green, 366: no trend text}}
-          - {of: E, as: Last scrub, unit: "suffix: days ago", fits: 12, steps: [green, orange 32, red 35]}
+          - {of: C, as: Full, unit: percentunit}
+          - {of: D, as: Full in, unit: "suffix: days", words: {365: over a year text, 366: no trend text}}
+          - {of: E, as: Last scrub, unit: "suffix: days ago", fits: 12}
+          - {of: F, as: Space, words: {0: ok green, 1: filling orange, 2: low orange, 3: full red}}
+          - {of: G, as: Scrub, words: {0: ok green, 1: overdue orange}}
       - kind: table
         title: Failed disks
         about: Every device that should hold data and does not. Dead spares and caches are in "Every disk".
@@ -172,7 +176,6 @@ rows:
         about: Seconds are normal. A minute and more means that disks neither answer nor fail, while the pool says ONLINE.
         size: [24, 7]
         unit: s
-        steps: [green, red 60]
         ask: [{expr: "zfs_pool_txg_syncing_seconds{@}", legend: "{{instance}} {{pool}}"}]
 
   - row: Scrub and resilver
@@ -233,14 +236,13 @@ rows:
         ask:
           - expr: topk(10, max by (instance, dataset) (@scraped(zfs_dataset_quota_used_ratio{@})))
         columns:
-          - {of: A, as: Used, unit: percentunit, steps: [green, orange 0.9]}
+          - {of: A, as: Used, unit: percentunit}
           - {of: instance, as: Host}
           - {of: dataset, as: Dataset, fits: 15}
       - kind: lines
         title: Used
         about: The part that can no longer be written. Above 90 % ZFS gets slow, at 100 % writes fail.
         unit: percentunit
-        steps: [green, orange 0.9, red 0.95]
         ask:
           - expr: >-
               1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@}

@@ -176,3 +176,20 @@ fn empty_graphs(dashboard: &Value, situation: &str, end: Moment) -> Result<Vec<S
     }
     Ok(empty)
 }
+
+/// A step at 1 only tells "none" from "some".
+#[test]
+fn no_dashboard_has_a_threshold_of_its_own() -> Result<()> {
+    let folder = gjallarhorn_rig::place::checkout().join("dashboards/source");
+    let mut limits = Vec::new();
+    for file in gjallarhorn_suite::tree::files(&folder, ".yaml")? {
+        let text = gjallarhorn_suite::tree::read(&folder.join(file))?;
+        let lists = text.split("steps: [").skip(1);
+        let steps =
+            lists.flat_map(|rest| rest.split(']').take(1).flat_map(|list| list.split(", ")));
+        limits.extend(steps.filter_map(|step| Some(step.split_once(' ')?.1.to_owned())));
+    }
+    limits.dedup();
+    anyhow::ensure!(limits == ["1"], "{limits:?}");
+    Ok(())
+}
