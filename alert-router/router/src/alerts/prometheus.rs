@@ -28,6 +28,9 @@ pub(crate) fn api_at(url: &str, config: &Config) -> Result<Api> {
     Api::connect(url, &config.prometheus_access, command_limits())
 }
 
+/// A group that every set of default rules has.
+const WATCHDOG_GROUP: &str = "gjallarhorn-watching";
+
 /// The rules that Prometheus has.
 pub(super) struct Loaded {
     groups: Vec<Group>,
@@ -77,17 +80,21 @@ impl Loaded {
 
     /// Whether it evaluates this alert.
     pub(super) fn has(&self, alert: &str) -> bool {
-        let mut rules = self.groups.iter().flat_map(|group| &group.rules);
-        if self.are_plain() {
-            return rules.any(|rule| rule.name == alert);
-        }
-        rules.any(|rule| rule.name != SETTING && is(&rule.labels, "alertname", alert))
+        self.groups.iter().any(|group| {
+            let mut rules = group.rules.iter();
+            if group.name.starts_with(GROUP_PREFIX) {
+                return rules.any(|rule| rule.name == alert);
+            }
+            rules.any(|rule| rule.name != SETTING && is(&rule.labels, "alertname", alert))
+        })
     }
 
-    /// Whether it has the plain rules, which do not record their settings.
+    /// Whether it has the plain rules in place of the default ones. They do not record their
+    /// settings. A plain rule may also stand beside the default ones.
     pub(super) fn are_plain(&self) -> bool {
-        let mut names = self.groups.iter().map(|group| &group.name);
-        names.any(|name| name.starts_with(GROUP_PREFIX))
+        let names = || self.groups.iter().map(|group| &group.name);
+        let has_default = names().any(|name| name == WATCHDOG_GROUP);
+        names().any(|name| name.starts_with(GROUP_PREFIX)) && !has_default
     }
 
     /// Whether a setting has switched an alert off for a host.
