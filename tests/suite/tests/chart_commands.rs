@@ -19,7 +19,13 @@ const EVERYTHING: &str =
     "backup.enabled=true,monitoring.rules.house={all},monitoring.rules.optional={all}";
 /// They follow a sentence that names the packages, or are about runs that only the program on a
 /// host can record.
-const FOR_PACKAGES: [&str; 2] = ["systemctl reload prometheus", "gjallarhorn-exporter run "];
+const FOR_PACKAGES: [&str; 5] = [
+    "systemctl reload prometheus",
+    "gjallarhorn-exporter run ",
+    "sudo gjallarhorn-exporter setup",
+    "sudo chmod 644 /etc/gjallarhorn/",
+    "sudo install -m 644 /var/lib/gjallarhorn/",
+];
 
 /// The objects of the chart.
 pub(crate) fn render() -> Result<Vec<Value>> {

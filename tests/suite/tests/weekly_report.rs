@@ -23,7 +23,7 @@ fn add_last_week(router: &mut Router) -> Result<()> {
     router.terminate(DEFAULT_TIMEOUT)?;
     let journal = rusqlite::Connection::open(router.state().join("journal.db"))?;
     let next = "SELECT MAX(seq) + 1 FROM (SELECT seq FROM event UNION SELECT seq FROM checkpoint)";
-    let now = unix_now();
+    let now = unix_now() - 7 * DAY;
     for target in ["phone", "inbox"] {
         let event = json!({"WeeklyReportSent": {"target": target, "day": "2026-01-04"}});
         journal.execute_batch(&format!(
@@ -279,6 +279,7 @@ fn a_week_in_which_nothing_ran_is_not_green() -> Result<()> {
         ..Wiring::default()
     };
     let mut router = Router::prepare(&wiring.to_discord(&phone))?;
+    add_last_week(&mut router)?;
     let reports = || {
         let messages = phone.messages().into_iter();
         let lines = messages.map(|message| message.content().to_owned());

@@ -22,7 +22,7 @@ use crate::wait::DEFAULT_TIMEOUT;
 pub enum Installation {
     /// As the package does it: without a configuration, on port 19134.
     Package,
-    /// The same with the role `node` too.
+    /// The same with the roles `node` and `host` too.
     PackageWithNodeRole,
     /// The package with a `web.yaml` as in `docs/tls.md`: a certificate of its own for the host's
     /// name, and a user.
@@ -126,6 +126,10 @@ impl HostExporter {
     /// When it does not stop, or does not answer afterwards; its log is in the error.
     pub fn restart(&mut self, cluster: &Cluster) -> Result<()> {
         self.running.terminate(DEFAULT_TIMEOUT)?;
+        self.serve(cluster)
+    }
+
+    fn serve(&mut self, cluster: &Cluster) -> Result<()> {
         self.running = serve(
             self.node(cluster)?,
             &self.program,
@@ -134,6 +138,16 @@ impl HostExporter {
             &self.port_forward,
         )?;
         Ok(())
+    }
+
+    /// Restarts it without its state file, so that it forgets the stops that it has approved.
+    ///
+    /// # Errors
+    /// Those of [`HostExporter::restart`].
+    pub fn restart_without_state(&mut self, cluster: &Cluster) -> Result<()> {
+        self.running.terminate(DEFAULT_TIMEOUT)?;
+        std::fs::remove_file(self.folder.path().join("quorum.yaml"))?;
+        self.serve(cluster)
     }
 
     /// Restarts it as another release.
@@ -264,7 +278,10 @@ fn serve(
     port_forward: &PortForward,
 ) -> Result<Running> {
     let address = format!("0.0.0.0:{}", how.port());
-    let roles = (how == Installation::PackageWithNodeRole).then_some("--role=node");
+    let roles: &[&str] = match how {
+        Installation::PackageWithNodeRole => &["--role=node", "--role=host"],
+        _ => &[],
+    };
     let serve = exporter(node, program, folder).args(roles).args([
         "serve",
         "--web.listen-address",

@@ -6,11 +6,10 @@ use std::ops::Range;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_engine::Labels;
-use gjallarhorn_rig::place::checkout;
 use gjallarhorn_suite::phone::{Message, Phone};
 use gjallarhorn_suite::promtool::{self, label_sets};
 
-use super::household::Household;
+use super::household::{Household, default_rule_files};
 
 /// The alerts of a household.
 #[derive(Debug, Default)]
@@ -111,8 +110,8 @@ fn annotations(
 /// Runs promtool with these expectations, and returns what it says.
 pub(crate) fn run(household: &Household, expectations: &str) -> Result<String> {
     let mut text = format!(
-        "rule_files: ['{}/rules/essential/*.yaml']\nevaluation_interval: {interval}m\ntests:\n  - interval: {interval}m\n    input_series:\n",
-        checkout().display(),
+        "rule_files: {}\nevaluation_interval: {interval}m\ntests:\n  - interval: {interval}m\n    input_series:\n",
+        serde_json::to_string(&default_rule_files()?)?,
         interval = household.interval
     );
     for (series, values) in household.series() {

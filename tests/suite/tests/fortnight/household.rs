@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 use gjallarhorn_rig::place::checkout;
@@ -24,19 +25,28 @@ pub(crate) struct Household {
     rules: String,
 }
 
+/// The rule files that every installation has.
+pub(super) fn default_rule_files() -> Result<Vec<PathBuf>> {
+    let folder = checkout().join("rules/essential");
+    let names = tree::files(&folder, ".yaml")?;
+    let mut files: Vec<PathBuf> = names.iter().map(|name| folder.join(name)).collect();
+    files.push(checkout().join("rules/house/hosts.yaml"));
+    Ok(files)
+}
+
+/// Their text.
+pub(crate) fn default_rules() -> Result<String> {
+    let files = default_rule_files()?;
+    files.iter().map(|file| tree::read(file)).collect()
+}
+
 impl Household {
     pub(crate) fn new(minutes: u64, interval: u64) -> Result<Self> {
-        let folder = checkout().join("rules/essential");
-        let files = tree::files(&folder, ".yaml")?;
-        let rules = files
-            .iter()
-            .map(|file| tree::read(&folder.join(file)))
-            .collect::<Result<String>>()?;
         Ok(Self {
             interval,
             minutes,
             series: BTreeMap::new(),
-            rules,
+            rules: default_rules()?,
         })
     }
 

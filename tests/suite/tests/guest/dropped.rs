@@ -75,8 +75,79 @@ fn a_pool_that_is_full_of_reservations_is_not_told_to_delete() -> Result<()> {
         .wait_for_message("the full pool", 2 * RULE_TIMEOUT, is_full)?;
     let text = message.everything();
     ensure!(
-        text.contains("Reserve less for small/reserved") && !text.contains("Delete"),
+        text.contains("Most is in reservations of small/reserved") && !text.contains("destroy"),
         "{text}"
     );
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
+fn a_full_pool_with_snapshots_has_space_after_the_commands_of_its_message() -> Result<()> {
+    let odin = ExporterGuest::start(|guest| {
+        guest.shell(
+            "truncate -s 256M /var/tmp/small; zpool create -f -O compression=off small /var/tmp/small; zfs create small/data
+             dd if=/dev/urandom of=/small/data/old bs=1M count=70 status=none; zfs snapshot small/data@monday
+             dd if=/dev/urandom of=/small/data/new bs=1M count=16 status=none; zfs snapshot small/data@tuesday; zpool sync small
+             zfs create -o canmount=off -o reservation=$(($(zfs get -Hpo value available small) - 2000000)) small/reserved",
+        )?;
+        Ok(())
+    })?;
+    let (guest, world) = (&odin.guest, World::start(odin.port, "odin")?);
+    let is_full = |message: &Message| message.content().contains("% full");
+    let message = world
+        .discord
+        .wait_for_message("the full pool", 2 * RULE_TIMEOUT, is_full)?;
+    let text = message.everything();
+    ensure!(text.contains("Most is in small/data"), "{text}");
+    let available = || -> Result<u64> {
+        let bytes = guest.shell(
+            "zpool wait -t free small; zpool sync small; zfs get -Hpo value available small",
+        )?;
+        Ok(bytes.trim().parse()?)
+    };
+    guest.shell("rm /small/data/old")?;
+    ensure!(available()? < 4_000_000, "no snapshot has the file");
+    let commands: Vec<&str> = text
+        .split('`')
+        .filter(|part| part.starts_with("zfs "))
+        .collect();
+    let [list, destroy] = commands[..] else {
+        anyhow::bail!("{text}");
+    };
+    ensure!(guest.shell(list)?.contains("small/data@tuesday"));
+    let destroy = destroy.replace("NAME", "tuesday");
+    ensure!(guest.shell(&destroy)?.contains("would reclaim"));
+    guest.shell(&destroy.replace("-nv", "-v"))?;
+    ensure!(available()? > 60_000_000);
+    let is_over = |now: &Message| now.id == message.id && now.content().starts_with('✅');
+    world
+        .discord
+        .wait_for_message("the end", 2 * RULE_TIMEOUT, is_over)?;
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
+fn a_drop_is_told_although_a_spare_has_come() -> Result<()> {
+    let odin = ExporterGuest::start(|guest| guest.scenario(&["tank"]))?;
+    let (guest, world) = (&odin.guest, World::start(odin.port, "odin")?);
+    odin.wait_for_sample("zfs_disk_drops", &["a0000003"], |drops| drops == 0.0)?;
+    // No report sees the disk while it is away, and the resilver lasts as on a large pool.
+    guest.shell("kill -STOP $(pgrep -o -x gjallarhorn-exp)")?;
+    guest.scenario(&["hold"])?;
+    guest.scenario(&["pull", "3"])?;
+    guest.scenario(&["fill", "tank", "1"])?;
+    guest.shell("until zpool status tank | grep -q INUSE; do sleep 1; done")?;
+    guest.scenario(&["push", "3"])?;
+    guest.shell("until zpool status tank | grep a0000003 | grep -q ONLINE; do sleep 1; done")?;
+    guest.shell("kill -CONT $(pgrep -o -x gjallarhorn-exp)")?;
+    odin.wait_for_sample("zfs_disk_drops", &["a0000003"], |drops| drops > 0.0)?;
+    guest.scenario(&["settled", "tank"])?;
+    let is_told = |message: &Message| message.everything().contains("was gone for a moment");
+    world
+        .discord
+        .wait_for_message("the drop", 2 * RULE_TIMEOUT, is_told)?;
+    ensure!(odin.page()?.need("zfs_disk_drops", &["a0000003"])? == 1.0);
     Ok(())
 }

@@ -59,13 +59,13 @@ mod long {
         life.play(life.course.end() + 22 * MINUTE)?;
         println!("{}", life.router("history")?);
         let lines = life.phone.lines();
-        let [down, end] = &lines[..] else {
-            anyhow::bail!("not one message and its end: {lines:#?}");
+        let rings: Vec<_> = lines.iter().filter(|line| line.rang).collect();
+        let [down] = rings[..] else {
+            anyhow::bail!("not one ring: {lines:#?}");
         };
-        ensure!(
-            down.rang && down.at < back_at && down.text.contains("does not see the alert router")
-        );
-        ensure!(end.at > back_at && end.text.contains("has ended"));
+        ensure!(down.at < back_at && down.text.contains("does not see the alert router"));
+        let mut later = lines.iter().filter(|line| line.at > back_at);
+        ensure!(later.any(|line| line.text.contains("has ended")));
         Ok(())
     }
 

@@ -8,8 +8,8 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads the transcript")]
 
+mod diary;
 mod home;
-mod recording;
 mod sick;
 mod upgrade;
 
@@ -17,8 +17,8 @@ use anyhow::{Result, ensure};
 use gjallarhorn_rig::dqlite::Kubernetes;
 use gjallarhorn_suite::contract::line;
 
+use crate::recording::Recording;
 use home::Home;
-use recording::Recording;
 
 const OLD: &str = "v1.31.5";
 
@@ -116,7 +116,12 @@ fn judge(steps: &[(&str, Option<&str>)], recording: &Recording) -> Result<()> {
             (None, _) => messages.is_empty(),
             (Some(expected), [rang]) => {
                 wrong.extend(line::check_line(name, rang));
+                // A ✅ before the end would have been false.
+                let mut from_green = messages
+                    .iter()
+                    .skip_while(|one| !one.line.starts_with('✅'));
                 rang.contains(expected)
+                    && from_green.all(|one| one.line.starts_with('✅'))
                     && messages
                         .last()
                         .is_some_and(|last| last.line.starts_with('✅'))
@@ -226,10 +231,10 @@ fn rename(home: &mut Home) -> Result<()> {
 
 fn wrong_label(home: &mut Home) -> Result<()> {
     home.kubernetes
-        .shell("kubectl label node pi-2 node-role.kubernetes.io/worker=")?;
+        .shell("kubectl label node pi-2 node.kubernetes.io/microk8s-worker=microk8s-worker")?;
     home.wait_for_all("quorum_kubernetes_wrong_label", &[r#"node="pi-2""#], 1.0)?;
     home.record(34)?;
-    let cure = "kubectl label node pi-2 node-role.kubernetes.io/worker-";
+    let cure = "kubectl label node pi-2 node.kubernetes.io/microk8s-worker-";
     home.explains(&format!("`microk8s {cure}`"))?;
     home.kubernetes.shell(cure)?;
     home.record_healthy(4)

@@ -9,13 +9,14 @@ use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 
 use super::OLD;
-use super::recording::Recording;
+use crate::recording::Recording;
 
 /// For a state of the cluster on a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(300);
 /// The files of a healthy host, apart from its name and MicroK8s.
 const HOST_FILES: &str = "cd exporters/node/fixtures/microk8s-clean && cp -an etc lib proc run sys usr \"$0\"; \
-                          basename \"$0\" | md5sum | cut -c-32 >\"$0/etc/machine-id\"";
+                          basename \"$0\" | md5sum | cut -c-32 >\"$0/etc/machine-id\"; \
+                          cp -a ../../../../tests/suite/fixtures/host/. \"$0\"";
 
 pub(super) struct Home {
     /// By the number of the host, from 1. They end before their hosts.

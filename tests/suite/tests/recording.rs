@@ -1,18 +1,17 @@
-//! The pages of the story, and the messages that the shipped rules and the router make of them.
+//! The pages that exporters have served, and the messages that the shipped rules and the router make of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::Path;
 
 use anyhow::Result;
-use gjallarhorn_rig::place::checkout;
 use gjallarhorn_service::Timestamp;
 use gjallarhorn_suite::phone::{Message, Phone};
-use gjallarhorn_suite::{promtool, tree};
+use gjallarhorn_suite::promtool;
 use serde::{Deserialize, Serialize};
 
 use crate::fortnight::evaluation;
-use crate::fortnight::household::Household;
+use crate::fortnight::household::{Household, default_rules};
 
 /// A file that keeps the pages. If it exists they are not recorded again, which is enough after a
 /// change of the rules.
@@ -22,7 +21,7 @@ const HOUR: u64 = 9;
 
 /// Times are minutes since the beginning.
 #[derive(Default, Deserialize, Serialize)]
-pub(super) struct Recording {
+pub(crate) struct Recording {
     states: Vec<State>,
     /// When each step begins.
     steps: Vec<u64>,
@@ -43,7 +42,7 @@ struct State {
 }
 
 impl Recording {
-    pub(super) fn kept_or(record: impl FnOnce() -> Result<Self>) -> Result<Self> {
+    pub(crate) fn kept_or(record: impl FnOnce() -> Result<Self>) -> Result<Self> {
         let Some(file) = std::env::var_os(KEPT) else {
             return record();
         };
@@ -55,16 +54,16 @@ impl Recording {
         ))?)
     }
 
-    pub(super) fn begin_step(&mut self) {
+    pub(crate) fn begin_step(&mut self) {
         self.steps.push(self.end);
     }
 
-    pub(super) fn maintain(&mut self, host: &str, minutes: u64) {
+    pub(crate) fn maintain(&mut self, host: &str, minutes: u64) {
         self.maintenance
             .insert(self.end, (host.to_owned(), minutes));
     }
 
-    pub(super) fn add(&mut self, minutes: u64, pages: BTreeMap<String, String>, is_written: bool) {
+    pub(crate) fn add(&mut self, minutes: u64, pages: BTreeMap<String, String>, is_written: bool) {
         let recorded = Timestamp::now().unix_seconds();
         self.states.push(State {
             begin: self.end,
@@ -77,12 +76,8 @@ impl Recording {
     }
 
     /// The messages of each step.
-    pub(super) fn messages(&self) -> Result<Vec<Vec<Message>>> {
-        let folder = checkout().join("rules/essential");
-        let rules = tree::files(&folder, ".yaml")?
-            .into_iter()
-            .map(|file| tree::read(&folder.join(file)));
-        let rules = rules.collect::<Result<String>>()?;
+    pub(crate) fn messages(&self) -> Result<Vec<Vec<Message>>> {
+        let rules = default_rules()?;
         let names: BTreeSet<&str> = rules
             .lines()
             .filter_map(|line| line.trim().strip_prefix("- alert: "))
@@ -145,7 +140,8 @@ impl Recording {
                         "gjallarhorn_source_last_success_timestamp_seconds" => {
                             (now + value - state.recorded).round()
                         }
-                        _ if name.ends_with("_timestamp_seconds") => value - first,
+                        // 0 stands for "never".
+                        _ if name.ends_with("_timestamp_seconds") && value > 0.0 => value - first,
                         _ => value,
                     });
                 }
