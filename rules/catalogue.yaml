@@ -722,7 +722,7 @@ alerts:
       annotations:
         action: |-
           {{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
-          On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+          On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo /snap/bin/microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
           {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
           {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
         condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>
@@ -1188,7 +1188,16 @@ alerts:
         suffixes:
         - percent
         - '%'
-    hint: It fires if both are reached
+      percent_free:
+        default: 5.0
+        min: 0.0
+        max: 50.0
+        whole: true
+        unit: '% left'
+        suffixes:
+        - percent
+        - '%'
+    hint: It fires if `percent` and one of the others are reached
     rules:
     - severity: warning
       wait: 3600
@@ -1199,13 +1208,15 @@ alerts:
             min by (job, instance, device) (
               gjallarhorn:term:counted / 2^30
               and gjallarhorn:term:free_part < 1 - <<percent>> / 100
-            ) < <<gibibytes>>
+              and (gjallarhorn:term:counted < <<gibibytes>> * 2^30 or gjallarhorn:term:free_part < <<percent_free>> / 100)
+            )
             # What keeps it firing.
             or on (job, instance, device) (
               min by (job, instance, device) (
                 gjallarhorn:term:counted / 2^30
                 and gjallarhorn:term:free_part < 1.1 * (1 - <<percent>> / 100)
-              ) < 1.1 * <<gibibytes>>
+                and (gjallarhorn:term:counted < 1.1 * <<gibibytes>> * 2^30 or gjallarhorn:term:free_part < 1.1 * <<percent_free>> / 100)
+              )
             )
             and on (job, instance, device) (gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and <<fired>>))
           )
@@ -1222,7 +1233,7 @@ alerts:
         and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
         or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
       annotations:
-        condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < <<gibibytes>> * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - <<percent>> / 100
+        condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - <<percent>> and (host_filesystem_avail_bytes < <<gibibytes>> * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < <<percent_free>>)
         summary: |-
           {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
           {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
@@ -1777,6 +1788,24 @@ alerts:
     rules:
     - severity: warning
       wait: 60
+      observed: |-
+        label_join(
+          # The fault.
+          node_conformity_ok{check="swap_off"} == 0
+          # What keeps it firing.
+          or on (job, instance) (
+            node_conformity_ok{check="swap_off"}
+            and on (job, instance) node_conformity_ok{check=~"swap_off|swap_stays_off"} == 0
+          )
+          and on (job, instance) (gjallarhorn:held{alertname="NodeSwapOn"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeSwapOn"} and on (alert_id) (gjallarhorn:alert:open{alertname="NodeSwapOn"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="NodeSwapOn"}
+        and on (job, instance) (
+          node_conformity_ok{check="swap_off"}
+          and on (job, instance) (node_conformity_ok{check="swap_stays_off"} or node_conformity_info unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1)
+        )
   NodeSwapWillReturn:
     set: optional
     file: node
@@ -2523,7 +2552,7 @@ alerts:
     host_label: instance
     rules:
     - severity: warning
-      wait: 120
+      wait: 900
       observed: |-
         label_join(
           # The fault.

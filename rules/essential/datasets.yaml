@@ -397,7 +397,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} && zpool import {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+      action: If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} && zpool import -l {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
       condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected
       description: '{{ $labels.pool }} can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolReadOnly",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

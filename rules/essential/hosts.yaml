@@ -137,13 +137,15 @@ groups:
           min by (job, instance, device) (
             gjallarhorn:term:counted / 2^30
             and gjallarhorn:term:free_part < 1 - 90 / 100
-          ) < 20
+            and (gjallarhorn:term:counted < 20 * 2^30 or gjallarhorn:term:free_part < 5 / 100)
+          )
           # What keeps it firing.
           or on (job, instance, device) (
             min by (job, instance, device) (
               gjallarhorn:term:counted / 2^30
               and gjallarhorn:term:free_part < 1.1 * (1 - 90 / 100)
-            ) < 1.1 * 20
+              and (gjallarhorn:term:counted < 1.1 * 20 * 2^30 or gjallarhorn:term:free_part < 1.1 * 5 / 100)
+            )
           )
           and on (job, instance, device) gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} >= 3600
         )
@@ -413,7 +415,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Find what is large: `sudo du -xh {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
         {{- if match "^(/|/var|/var/log)?$" $labels.alert_subject }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
@@ -434,9 +436,9 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Find what is large: `sudo du -xh {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
         {{- if match "^/boot" $labels.alert_subject }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
-      condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100
+      condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 5)
       description: Programs fail when they write to a full disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
@@ -458,7 +460,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Find folders with many small files: `sudo du -x --inodes {{ or $labels.alert_subject "/" | printf "%q" }} | sort -n | tail -20`.
+        Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.alert_subject "/" | printf "%q" }} | sort -n | tail -20`.
       condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -478,7 +480,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed it on purpose, unmount it and take it out of `/etc/fstab`.
+      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`.
       condition: host_filesystem_mounted == 0 or host_filesystem_broken
       description: Programs miss its files. While it is not mounted, their new files fill another disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -272,7 +272,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}
-        and on () (house_probe_success or probe_success)
+        and on () (house_probe_success or probe_success or gjallarhorn_build_info and on () present_over_time(house_probe_success[1h]))
         unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
         unless on (target) gjallarhorn:term:websites
       or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}
@@ -435,7 +435,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Copy what you need from it ({{ $labels.device }}) first. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+        Copy what you need from it ({{ $labels.device }}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
       condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

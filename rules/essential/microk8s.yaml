@@ -374,8 +374,8 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{ else -}}
-        On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`, `remove-node` or `reset`.
+        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+        On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`, `remove-node` or `reset`.
       condition: max(quorum_api_server_ready) == 0
       description: No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -398,8 +398,8 @@ groups:
       severity: warning
     annotations:
       action: |-
-        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}`sudo microk8s refresh-certs -e server.crt`{{ else -}}
-        `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{ end }}.
+        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}`sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+        `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{ end }}.
       condition: max by (node) (quorum_api_server_ready) == 0
       description: The API server on this node is not ready, although the host is up. Another node still has one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -419,7 +419,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
+      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
       condition: quorum_kubernetes_node_ready == 0
       description: Kubernetes starts its pods on other nodes, except those with a volume on this one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

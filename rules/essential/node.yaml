@@ -48,12 +48,21 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        node_conformity_ok{check="swap_off"} == 0,
+        node_conformity_ok{check="swap_off"} == 0
+        # What keeps it firing.
+        or on (job, instance) (
+          node_conformity_ok{check="swap_off"}
+          and on (job, instance) node_conformity_ok{check=~"swap_off|swap_stays_off"} == 0
+        )
+        and on (job, instance) gjallarhorn:held{alertname="NodeSwapOn"} >= 60,
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="NodeSwapOn"}
-      and on (job, instance) (node_conformity_ok{check="swap_off"})
+      and on (job, instance) (
+        node_conformity_ok{check="swap_off"}
+        and on (job, instance) (node_conformity_ok{check="swap_stays_off"} or node_conformity_info unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1)
+      )
     labels:
       alert_group: gjallarhorn-node
       alertname: NodeSwapOn
@@ -244,7 +253,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Turn it off: `swapoff -a`. Then remove what turns it on, or it is back after the next reboot: the runbook has the commands.'
+      action: 'Get the commands that turn it off for good: `gjallarhorn-exporter explain node`. `swapoff -a` lasts only until the next boot.'
       condition: node_conformity_ok{check="swap_off"} == 0
       description: 'Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does not refuse to run with swap.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -253,12 +262,12 @@ groups:
       summary: |-
         {{ $known := query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
         {{ $on := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" -}}
-        {{ stripPort $labels.instance }}: swap is on
+        {{ stripPort $labels.instance }}: {{ if $value }}swap is off only until the next boot. Remove what turns it on{{ else }}swap is on
         {{- if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance) }} again{{ end }} (
         {{- with $on }}{{ reReplaceAll "^/dev/" "" (first .).Labels.device }}
         {{- if gt (len .) 1 }} and {{ len (slice . 1) }} more{{ end }}, {{ end -}}
         {{ if and $known (ne (first $known).Labels.by "unknown") }}brought back by {{ reReplaceAll "_" "-" (first $known).Labels.by }}
-        {{- else }}cause unknown{{ end }})
+        {{- else }}cause unknown{{ end }}){{ end }}
 
   # NodeHostnameMismatch, from rules/source/essential/node.yaml
   - alert: NodeHostnameMismatch
@@ -268,7 +277,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Set one lowercase name on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when the node leaves and joins again (runbook).'
+      action: 'See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one: `sudo hostnamectl set-hostname NAME`.'
       condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0
       description: Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -290,7 +299,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
+      action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`. Then reboot one node at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
       condition: node_conformity_ok{check="cgroup_memory"} == 0
       description: Without it the kubelet may not start, and one pod can use all the memory of the node.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMemoryCgroupOff",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -232,7 +232,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'On the host of Prometheus: {{ if $labels.cause }}`timedatectl`. Correct the time.{{ else }}`df -h`. Free some space, or read `dmesg`.{{ end }}'
+      action: 'On the host of Prometheus: {{ if $labels.cause }}`timedatectl`. Correct the time.{{ else }}`df -h`. Free some space, or read `sudo dmesg`.{{ end }}'
       description: Prometheus has no sample of the last five minutes. Nothing is monitored.
       over: 'prometheus: missing data alert cleared'
       runbook_url: /runbooks/PrometheusNotStoring

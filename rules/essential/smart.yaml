@@ -98,7 +98,7 @@ groups:
         unless on (instance, serial) (zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))
         # What keeps it firing.
         or on (job, instance, serial) (time() - smart_disk_gone_timestamp_seconds)
-        and on (job, instance, serial) gjallarhorn:held{alertname="SmartDiskGone"} >= 120,
+        and on (job, instance, serial) gjallarhorn:held{alertname="SmartDiskGone"} >= 900,
         "alert_id", "/", "job", "instance", "serial"
       )
       # The data that shows health.
@@ -428,7 +428,7 @@ groups:
 
   # SmartDiskGone, from rules/source/essential/smart.yaml
   - alert: SmartDiskGone
-    expr: gjallarhorn:alert:value{alertname="SmartDiskGone"} and gjallarhorn:alert:lasted >= 120
+    expr: gjallarhorn:alert:value{alertname="SmartDiskGone"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -436,11 +436,11 @@ groups:
     annotations:
       action: 'Reconnect or replace it. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter''s configuration.'
       condition: smart_disk_gone_timestamp_seconds
-      description: A RAID controller hides that a disk has died, until the next one does.
+      description: A RAID volume hides that a disk has died, until the next one does.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared'
       runbook_url: /runbooks/SmartDiskGone
-      summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check it, and its RAID volume'
+      summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check its RAID or LVM volume'
 
   # SmartErrorsGrowing, from rules/source/essential/smart.yaml
   - alert: SmartErrorsGrowing

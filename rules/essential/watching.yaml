@@ -164,7 +164,16 @@ groups:
       label_join(
         # The fault.
         host_name_info{nodename!~"[0-9a-f]{12}"}
-        unless on (job, instance, nodename) topk by (job, instance) (1, count_over_time(host_name_info[1d])),
+        unless on (job, instance, nodename) topk by (job, instance) (1, count_over_time(host_name_info[1d]))
+        # It has the name by which Prometheus asks for it.
+        unless on (job, instance, nodename) label_replace(host_name_info, "nodename", "$1", "instance", "([^.:]+).*")
+        unless on (job, instance) (host_name_info
+        and on (job, instance) (
+          node_conformity_info and on (job, instance, machine_id_hash) count by (job, instance, machine_id_hash) (
+            group by (job, instance, machine_id_hash, hostname) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]))
+          ) > 1
+        )
+        unless on (nodename) topk by (job, instance) (1, count_over_time(host_name_info[1d]))),
         "alert_id", "/", "job", "instance", "nodename"
       )
       # The data that shows health.
@@ -585,7 +594,7 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ if $value }}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+        {{ if $value }}Run `modprobe zfs`. If it fails, install the module as the runbook says. Then reboot, which imports the pools.
         {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run `modprobe zfs` there.{{ end }}
       condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
       description: This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
@@ -636,7 +645,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: Run `dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they would hang too.
+      action: Run `sudo dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they would hang too.
       condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
       description: A call from the exporter to ZFS does not return ({{ $labels.source }}). Most often a disk or controller neither answers nor reports an error.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -652,7 +661,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Run `dmesg -T | tail -50` and look for errors of the disk or the firmware.
+      action: Run `sudo dmesg -T | tail -50` and look for errors of the disk or the firmware.
       condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
       description: A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and alerts that need them cannot fire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -692,7 +701,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check for a kernel crash: `dmesg -T | grep -iE ''oops|BUG|killed''`. If there is none: `systemctl restart gjallarhorn-exporter`.'
+      action: 'Check for a kernel crash: `sudo dmesg -T | grep -iE ''oops|BUG|killed''`. If there is none: `systemctl restart gjallarhorn-exporter`.'
       condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1
       description: 'The child process that makes the kernel calls is gone. The exporter does not start a new one: after a kernel crash it would hang.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -716,7 +725,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ $labels.role }}, left-out series alert cleared'
       runbook_url: /runbooks/SeriesLeftOut
-      summary: '{{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing. Run gjallarhorn-exporter explain {{ $labels.role }}'
+      summary: '{{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing'
 
   # ExporterConfigRefused, from rules/source/essential/watching.yaml
   - alert: ExporterConfigRefused
@@ -1132,7 +1141,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `dmesg -T | tail -50`.'
+      action: 'Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `sudo dmesg -T | tail -50`.'
       condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0
       description: Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the router until the disk works.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterJournalDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

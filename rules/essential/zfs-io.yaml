@@ -230,7 +230,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Check the cable of the disk ({{ $labels.name }}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it
+        Check the cable of the disk ({{ $labels.name }}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it
         {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
         : {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
         {{ (first .).Labels.steps }}{{ else }}`{{ .Labels.replace }}`{{ end }}{{ end }}.

@@ -470,7 +470,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check the power supply and the cable first. Then read how the last run ended: `journalctl -b -1 -n 50`.'
+      action: 'Check the power supply and the cable first. Then read how the last run ended: `sudo journalctl -b -1 -n 50`.'
       condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3
       description: A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -502,7 +502,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See which program it was: `journalctl -k -g ''killed process''`. Then check whether it runs again.'
+      action: 'See which program it was: `sudo journalctl -k -g ''killed process''`. Then check whether it runs again.'
       condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills < 10
       description: The host had less than 10% of its memory left when the kernel killed a program.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -518,7 +518,7 @@ groups:
       alert_id: ''
       severity: info
     annotations:
-      action: 'See which program it was: `journalctl -k -g ''killed process''`. If the line says `Memory cgroup`, raise the limit of its container or service.'
+      action: 'See which program it was: `sudo journalctl -k -g ''killed process''`. If the line says `Memory cgroup`, raise the limit of its container or service.'
       condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills < 10
       description: The host had enough memory when it was measured. A container or service reached its own limit, or a program took all memory between two measurements.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLimitReached",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -534,7 +534,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: 'Stop what writes important data, and shut the host down. The log names the memory module: `journalctl -k -g EDAC`.'
+      action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down.'
       condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0
       description: ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -550,7 +550,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return, replace it.'
+      action: 'See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return, replace it.'
       condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10
       description: ECC memory corrected these errors, so no data is wrong yet.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -602,7 +602,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read why: `journalctl -u {{ $labels.name }} -n 50`. Then start it: `sudo systemctl restart {{ $labels.name }}`.'
+      action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl restart ''{{ $labels.name }}''`.'
       condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}) == 1
       description: systemd has given up on this unit. It does not start again by itself.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

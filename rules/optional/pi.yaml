@@ -597,7 +597,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.'
+      action: 'Check whether the firmware hangs: `sudo dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.'
       condition: max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > 30
       description: The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of date.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSamplerStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

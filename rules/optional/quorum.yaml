@@ -459,7 +459,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read the log on the leader: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the certificate.'
+      action: 'Read the log on the leader: `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the certificate.'
       condition: max by (cluster) (quorum_members_online{role="standby"}) > 0 and on (cluster) max by (cluster) (quorum_voters_online) < 3
       description: The leader should replace a failed voter with a standby within half a minute, and has not done so.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterNotPromoted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -523,7 +523,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log{{ else }}`journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log{{ else }}`sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.'
       condition: max by (cluster, node) (quorum_peer_table_differs) == 1
       description: A voter or standby should have the leader's member list within seconds.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -587,7 +587,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.'
+      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.'
       condition: quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes
       description: dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreDiskLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -603,7 +603,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      action: 'Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
       condition: quorum_store_corrupt_files > 0
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

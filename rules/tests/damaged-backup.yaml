@@ -117,3 +117,10 @@ tests:
               condition: 'backup_read_back_state{state=~"denied|limit|failed"}'
               runbook_url: /runbooks/BackupNotReadBack
       - {alertname: BackupNotReadBack, eval_time: 78h, exp_alerts: []}
+
+  - name: the verification of Velero fails for days
+    interval: 5m
+    input_series:
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="cluster",state="failed"}', values: 1x900}
+    promql_expr_test:
+      - {expr: 'group by (alertname) (ALERTS{alertstate="firing"})', eval_time: 74h, exp_samples: [{labels: '{alertname="BackupNotReadBack"}', value: 1}]}

@@ -224,7 +224,9 @@ tests:
               evidence: "fault 900 900 ZfsPoolReadOnly/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: pool tank is imported read-only, all writes and snapshots fail"
               over: "odin: pool tank, read-only alert cleared"
-              action: "If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export tank && zpool import tank`."
+              action: >-
+                If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export tank && zpool
+                import -l tank`.
               description: "tank can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered."
               condition: 'zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsPoolReadOnly

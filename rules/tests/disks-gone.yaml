@@ -3,7 +3,7 @@ rule_files: [../essential/hosts.yaml, ../essential/house.yaml, ../essential/smar
 evaluation_interval: 1m
 
 tests:
-  - name: the alerts of a disk that drops off stay until it is taken out of fstab
+  - name: the alerts of a disk that drops off stay until fstab no longer asks for it
     interval: 1m
     input_series:
       - {series: 'gjallarhorn_source_up{job="j",instance="pi-2",role="host",source="system_disk"}', values: 1x60}
@@ -27,7 +27,8 @@ tests:
               summary: "pi-2: /var/openebs is not mounted. Check its disk and cable"
               over: "pi-2: /var/openebs, missing disk alert cleared"
               action: >-
-                Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed it on purpose, unmount it and take it out of `/etc/fstab`.
+                Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in
+                `/etc/fstab`.
               description: Programs miss its files. While it is not mounted, their new files fill another disk.
               condition: host_filesystem_mounted == 0 or host_filesystem_broken
               runbook_url: /runbooks/HostDiskMissing
@@ -51,21 +52,23 @@ tests:
       - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="odin",serial="K7PZ",name="serial K7PZ"}', values: _x11 660x29 stale}
       - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="odin",serial="POOL",name="serial POOL"}', values: _x11 660x49}
       - {series: 'smart_disks_gone{job="j",instance="odin"}', values: 0x10 2x29 1x20}
+      # A disk that left more than three days ago starts no alert.
+      - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="nas",serial="OLD",name="serial OLD"}', values: -260000x60}
       # The pool has it until it is replaced.
       - {series: 'zfs_disk_info{job="j",instance="odin",serial="POOL",pool="tank",vdev="sda"}', values: 1x20 stale}
     alert_rule_test:
-      - {alertname: SmartDiskGone, eval_time: 12m, exp_alerts: []}
+      - {alertname: SmartDiskGone, eval_time: 25m, exp_alerts: []}
       - alertname: SmartDiskGone
-        eval_time: 13m
+        eval_time: 26m
         exp_alerts:
           - exp_labels: {severity: warning, job: j, instance: odin, serial: K7PZ, name: serial K7PZ}
             exp_annotations:
-              evidence: "fault 780 780 SmartDiskGone/warning/j/odin/K7PZ\ninterval 60"
-              summary: "odin: disk (serial K7PZ) is gone, it may be dead. Check it, and its RAID volume"
+              evidence: "fault 1560 1560 SmartDiskGone/warning/j/odin/K7PZ\ninterval 60"
+              summary: "odin: disk (serial K7PZ) is gone, it may be dead. Check its RAID or LVM volume"
               over: "odin: disk (serial K7PZ), missing disk alert cleared"
               action: >-
                 Reconnect or replace it. If you removed it on purpose, list K7PZ under `smart: ignore:` in the exporter's configuration.
-              description: A RAID controller hides that a disk has died, until the next one does.
+              description: "A RAID volume hides that a disk has died, until the next one does."
               condition: smart_disk_gone_timestamp_seconds
               runbook_url: /runbooks/SmartDiskGone
     promql_expr_test:
@@ -100,7 +103,7 @@ tests:
               evidence: "fault 180 180 ZfsDiskDropped/warning/j/odin/tank/7\ninterval 60"
               summary: "odin: disk (bay 3) in pool tank was gone for a moment. Check its cable"
               over: "odin: disk (bay 3), dropped disk alert cleared"
-              action: Look for the cause in `dmesg -T`. Then `zpool scrub tank` ends this alert, also if you pulled the disk yourself.
+              action: Look for the cause in `sudo dmesg -T`. Then `zpool scrub tank` ends this alert, also if you pulled the disk yourself.
               description: A bad cable, weak power or a dying disk will drop it again.
               condition: zfs_disk_drops > 0
               runbook_url: /runbooks/ZfsDiskDropped
@@ -122,9 +125,9 @@ tests:
           - exp_labels: {severity: critical, job: j, instance: odin, pool: tank}
             exp_annotations:
               evidence: "fault 420 420 ZfsPoolFull/critical/j/odin/tank\ninterval 60"
-              summary: "odin: pool tank is 96 % full, writes will soon fail. Reserve less for …4c0e-9d55-3f2a8c41d7e9 now"
+              summary: "odin: pool tank is 96 % full, writes will soon fail. Most is in reservations of …4c0e-9d55-3f2a8c41d7e9"
               over: "odin: pool tank, almost full alert cleared"
-              action: "See what takes up the space: `zfs list -o space -r tank`."
+              action: "Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation tank`."
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device". In
                 reservations: 795MiB, most in tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9. In data: 1MiB, most in tank/a.

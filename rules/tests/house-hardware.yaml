@@ -21,9 +21,7 @@ tests:
               summary: "odin: memory returned wrong data, files may get damaged. Shut down and replace the module"
               <<: &ecc_uncorrected
                 over: "odin: memory error alert cleared"
-                action: >-
-                  Stop what writes important data, and shut the host down. The log names the memory
-                  module: `journalctl -k -g EDAC`.
+                action: "Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down."
                 description: >-
                   ECC memory found an error that it could not correct. What was read from there is
                   wrong, and may already be on a disk.
@@ -48,7 +46,7 @@ tests:
               <<: &ecc_corrected
                 over: "odin: corrected memory errors alert cleared"
                 action: >-
-                  See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and
+                  See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion, take it out and
                   put it back. If the errors return, replace it.
                 description: "ECC memory corrected these errors, so no data is wrong yet."
                 condition: 'floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10'

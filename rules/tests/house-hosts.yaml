@@ -8,8 +8,8 @@ tests:
     input_series:
       - {series: 'node_filesystem_avail_bytes{job="node",instance="pi-2:9100",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 2899102924x200}
       - {series: 'node_filesystem_size_bytes{job="node",instance="pi-2:9100",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 31138512896x200}
-      # Eight terabytes with 300 GiB free and a small card with a fifth of it free are quiet. The boot partition is full.
-      - {series: 'node_filesystem_avail_bytes{job="node",instance="odin",device="/dev/sdc1",fstype="ext4",mountpoint="/srv/films"}', values: 322122547200x200}
+      # Eight terabytes with 450 GiB free and a small card with a fifth of it free are quiet. The boot partition is full.
+      - {series: 'node_filesystem_avail_bytes{job="node",instance="odin",device="/dev/sdc1",fstype="ext4",mountpoint="/srv/films"}', values: 483183820800x200}
       - {series: 'node_filesystem_size_bytes{job="node",instance="odin",device="/dev/sdc1",fstype="ext4",mountpoint="/srv/films"}', values: 7999376588800x200}
       - {series: 'node_filesystem_avail_bytes{job="node",instance="pi-3",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 1503238553x200}
       - {series: 'node_filesystem_size_bytes{job="node",instance="pi-3",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 7516192768x200}
@@ -25,10 +25,12 @@ tests:
               evidence: "fault 3900 3900 HostDiskFilling/warning/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: the system disk is more than 90% full, 2.7 GiB left. See what is large with du"
               over: "pi-2: the system disk, disk space alert cleared"
-              action: 'Find what is large: `sudo du -xh "/" | sort -h | tail -20`.'
+              action: "Find what is large: `sudo du -xh -t 10M \"/\" | sort -h | tail -20`."
               <<: &host_disk_filling
                 description: Programs fail when they write to a full disk.
-                condition: '(node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100'
+                condition: >-
+                  100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or
+                  100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 5)
                 runbook_url: "/runbooks/HostDiskFilling"
           - exp_labels: {device: "/dev/mmcblk0p1", instance: pi-3, job: node, severity: warning}
             exp_annotations:
@@ -36,7 +38,8 @@ tests:
               summary: "pi-3: /boot is full, nothing can be saved there. See what is large with du"
               over: "pi-3: /boot, disk space alert cleared"
               action: >-
-                Find what is large: `sudo du -xh "/boot" | sort -h | tail -20`. Remove old kernels with `sudo apt autoremove`, and none by hand.
+                Find what is large: `sudo du -xh -t 10M "/boot" | sort -h | tail -20`. Remove old kernels with `sudo apt autoremove`, and
+                none by hand.
               <<: *host_disk_filling
 
   - name: inodes run out
@@ -61,7 +64,7 @@ tests:
               summary: "pi-2: /srv has too many files (2% of inodes left), soon no new ones. Delete old ones"
               <<: &host_inodes_low
                 over: "pi-2: /srv, too many files alert cleared"
-                action: "Find folders with many small files: `sudo du -x --inodes \"/srv\" | sort -n | tail -20`."
+                action: "Find folders with many small files: `sudo du -x --inodes -t 1000 \"/srv\" | sort -n | tail -20`."
                 description: >-
                   Nothing can create a file when the inodes are used up, although `df -h` still shows
                   free space.
@@ -93,7 +96,7 @@ tests:
                 over: "pi-2: repeated reboots alert cleared"
                 action: >-
                   Check the power supply and the cable first. Then read how the last run ended:
-                  `journalctl -b -1 -n 50`.
+                  `sudo journalctl -b -1 -n 50`.
                 description: >-
                   A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can
                   damage its disk.
@@ -162,7 +165,7 @@ tests:
               <<: &host_out_of_memory
                 over: "pi-2: out of memory alert cleared"
                 action: >-
-                  See which program it was: `journalctl -k -g 'killed process'`. Then check whether it
+                  See which program it was: `sudo journalctl -k -g 'killed process'`. Then check whether it
                   runs again.
                 description: "The host had less than 10% of its memory left when the kernel killed a program."
                 condition: 'floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills < 10'
@@ -189,7 +192,7 @@ tests:
               summary: "pi-1: the kernel killed 1 program, probably at the memory limit of a container"
               over: "pi-1: memory limit alert cleared"
               action: >-
-                See which program it was: `journalctl -k -g 'killed process'`. If the line says `Memory cgroup`, raise the limit of its
+                See which program it was: `sudo journalctl -k -g 'killed process'`. If the line says `Memory cgroup`, raise the limit of its
                 container or service.
               description: >-
                 The host had enough memory when it was measured. A container or service reached its own limit, or a program took all
@@ -268,9 +271,7 @@ tests:
               summary: "odin: nfs-server.service failed and does not run. See systemctl status nfs-server.service"
               <<: &host_unit_failed
                 over: "odin: nfs-server.service, failed unit alert cleared"
-                action: >-
-                  Read why: `journalctl -u nfs-server.service -n 50`. Then start it: `sudo systemctl
-                  restart nfs-server.service`.
+                action: "Read why: `sudo journalctl -u 'nfs-server.service' -n 50`. Then start it: `sudo systemctl restart 'nfs-server.service'`."
                 description: "systemd has given up on this unit. It does not start again by itself."
                 condition: 'max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}) == 1'
                 runbook_url: "/runbooks/HostUnitFailed"

@@ -24,7 +24,7 @@ tests:
               over: "pi-2: disk mmcblk0p2, errors alert cleared"
               action: >-
                 Copy what you need from it (mmcblk0p2) first. Then look at
-                `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+                `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
               description: >-
                 The file system found damaged data within the last day. Many systems then stop all writing, although the disk
                 still looks writable.

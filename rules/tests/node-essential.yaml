@@ -8,6 +8,8 @@ tests:
     input_series:
       - series: node_conformity_ok{job="gjallarhorn-exporter",instance="odrerir",check="swap_off"}
         values: 1x3 0x20 1x20
+      - series: node_conformity_ok{job="gjallarhorn-exporter",instance="odrerir",check="swap_stays_off"}
+        values: 1x3 0x28 1x12
       - series: node_conformity_swap_size_bytes{job="gjallarhorn-exporter",instance="odrerir",device="/dev/zram0",kind="zram"}
         values: _x3 2147483648x20 stale
       - series: node_conformity_swap_device_info{job="gjallarhorn-exporter",instance="odrerir",device="/dev/zram0",kind="zram",by="rpi_swap"}
@@ -30,14 +32,22 @@ tests:
               <<: &swap
                 over: "odrerir: swap alert cleared"
                 action: >-
-                  Turn it off: `swapoff -a`. Then remove what turns it on, or it is back after the next reboot: the runbook
-                  has the commands.
+                  Get the commands that turn it off for good: `gjallarhorn-exporter explain node`. `swapoff -a` lasts only until the next
+                  boot.
                 description: >-
                   Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow.
                   MicroK8s does not refuse to run with swap.
                 condition: 'node_conformity_ok{check="swap_off"} == 0'
                 runbook_url: /runbooks/NodeSwapOn
-      - {alertname: NodeSwapOn, eval_time: 6m30s, exp_alerts: []}
+      - alertname: NodeSwapOn
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, check: swap_off}
+            exp_annotations:
+              evidence: "fault 420 420 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15"
+              summary: "odrerir: swap is off only until the next boot. Remove what turns it on"
+              <<: *swap
+      - {alertname: NodeSwapOn, eval_time: 8m30s, exp_alerts: []}
 
   - name: several devices, several hands, or nobody's
     interval: 15s
@@ -94,8 +104,8 @@ tests:
               over: "odrerir: hostname alert cleared"
               <<: &names
                 action: >-
-                  Set one lowercase name on the host: `hostnamectl set-hostname NAME`. The name in the cluster
-                  changes only when the node leaves and joins again (runbook).
+                  See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one: `sudo hostnamectl
+                  set-hostname NAME`.
                 description: >-
                   Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and
                   certificates.
@@ -138,7 +148,8 @@ tests:
               summary: "pi-2: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory"
               over: "pi-2: memory cgroup alert cleared"
               action: >-
-                Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
+                Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`. Then reboot one node
+                at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
               description: Without it the kubelet may not start, and one pod can use all the memory of the node.
               condition: 'node_conformity_ok{check="cgroup_memory"} == 0'
               runbook_url: /runbooks/NodeMemoryCgroupOff

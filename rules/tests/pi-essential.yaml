@@ -27,9 +27,7 @@ tests:
               summary: "pi-ui: power supply too weak: 3 voltage drops in 10 min. Check cable and charger"
               <<: &supply
                 over: "pi-ui: power supply alert cleared"
-                action: >-
-                  Use a short, thick cable and the official power supply for this board. Until then, unplug
-                  USB disks: they draw the most power.
+                action: "Shut the board down. Then give it a short, thick cable and its official power supply."
                 description: >-
                   The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD
                   card or resets the board.

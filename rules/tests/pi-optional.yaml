@@ -348,7 +348,7 @@ tests:
               evidence: "fault 240 240 PiSamplerStale/warning/gjallarhorn-exporter/odrerir/pi/sampler\ninterval 60"
               summary: "odrerir: no sample for 2m 0s, voltage drops are not counted. Check dmesg -T"
               over: "odrerir: stuck sampler alert cleared"
-              action: "Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`."
+              action: "Check whether the firmware hangs: `sudo dmesg -T | tail`, then `gjallarhorn-exporter explain pi`."
               description: >-
                 The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of
                 date.

@@ -17,7 +17,7 @@ tests:
               summary: "prometheus: stores no data, so no other alert can fire. Check whether its disk is full"
               <<: &prometheus_not_storing
                 over: "prometheus: missing data alert cleared"
-                action: "On the host of Prometheus: `df -h`. Free some space, or read `dmesg`."
+                action: "On the host of Prometheus: `df -h`. Free some space, or read `sudo dmesg`."
                 description: >-
                   Prometheus has no sample of the last five minutes. Nothing is
                   monitored.

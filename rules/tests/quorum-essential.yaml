@@ -341,7 +341,7 @@ tests:
               summary: "microk8s: voter pi-2 cannot write (4kiB free), it counts as down. Free up disk space there"
               over: "microk8s: voter pi-2, disk alert cleared"
               action: >-
-                On pi-2: `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`. Do not stop any
+                On pi-2: `df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`. Do not stop any
                 other node.
               description: >-
                 This voter answers on the network but does not store anything. It is no help when another voter fails.
@@ -407,7 +407,7 @@ tests:
               summary: "microk8s: voter pi-2 is 2220 log entries behind, it counts as down. Check its disk"
               over: "microk8s: voter pi-2, disk alert cleared"
               action: >-
-                On pi-2: `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`. Do not stop any
+                On pi-2: `df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`. Do not stop any
                 other node.
               description: >-
                 This voter answers on the network but does not store anything. It is no help when another voter fails.

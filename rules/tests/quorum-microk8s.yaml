@@ -27,7 +27,7 @@ tests:
               evidence: "fault 600 600 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down, its datastore has a quorum. Read the log of kubelite on pi-1"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
@@ -57,7 +57,7 @@ tests:
               evidence: "fault 600 600 StoreFrozen/critical/microk8s\ninterval 60"
               summary: "microk8s: nothing is stored, although all voters have space. Look for a slow disk"
               over: "microk8s: frozen datastore alert cleared"
-              action: "On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`."
+              action: "On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`."
               description: "The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write."
               condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: "/runbooks/StoreFrozen"
@@ -69,7 +69,7 @@ tests:
               evidence: "fault 600 600 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down, it cannot use its datastore. Read the log of kubelite on pi-1"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
@@ -106,7 +106,7 @@ tests:
               evidence: "fault 600 600 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down. Read the log of kubelite on pi-1"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
@@ -133,7 +133,7 @@ tests:
               evidence: "fault 600 600 ApiServerDown/warning/microk8s/pi-2\ninterval 60"
               summary: "microk8s: Kubernetes does not run on pi-2. Read the log of kubelite there, upgrade no other node"
               over: "microk8s: pi-2, API server alert cleared"
-              action: "On pi-2: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`."
+              action: "On pi-2: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes."
               description: "The API server on this node is not ready, although the host is up. Another node still has one."
               condition: 'max by (node) (quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/ApiServerDown"
@@ -271,7 +271,7 @@ tests:
               evidence: "fault 780 780 NodeNotReady/warning/microk8s/pi-1\ninterval 60"
               summary: "microk8s: Node pi-1 is not ready, its pods do not run. Check kubelite and containerd there"
               over: "microk8s: pi-1, Node not ready alert cleared"
-              action: "See why: `microk8s kubectl describe node pi-1`. On pi-1: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`."
+              action: "See why: `microk8s kubectl describe node pi-1`. On pi-1: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`."
               description: "Kubernetes starts its pods on other nodes, except those with a volume on this one."
               condition: 'quorum_kubernetes_node_ready == 0'
               runbook_url: "/runbooks/NodeNotReady"
@@ -293,7 +293,7 @@ tests:
               evidence: "fault 480 480 ApiServerDown/warning/microk8s/pi-1\ninterval 60"
               summary: "microk8s: Kubernetes is not ready on pi-1, server.crt has expired. Renew it"
               over: "microk8s: pi-1, API server alert cleared"
-              action: "On pi-1: `sudo microk8s refresh-certs -e server.crt`."
+              action: "On pi-1: `sudo /snap/bin/microk8s refresh-certs -e server.crt`."
               description: "The API server on this node is not ready, although the host is up. Another node still has one."
               condition: 'max by (node) (quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/ApiServerDown"
@@ -305,7 +305,7 @@ tests:
               evidence: "fault 1080 1080 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down, server.crt has expired. Renew it on each node"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"

@@ -41,7 +41,9 @@ tests:
               evidence: "fault 1200 1200 SeparateCluster/warning/e/pi-4/microk8s\ninterval 60"
               summary: "microk8s: pi-4 is a cluster of its own. Let it join, or give its cluster another name"
               over: "microk8s: pi-4, separate cluster alert cleared"
-              action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
+              action: >-
+                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
@@ -131,7 +133,9 @@ tests:
               evidence: "fault 1200 1200 SeparateCluster/warning/e/pi-1/microk8s\ninterval 60"
               summary: "microk8s: pi-1 is a cluster of its own. Let it join, or give its cluster another name"
               over: "microk8s: pi-1, separate cluster alert cleared"
-              action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
+              action: >-
+                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
@@ -140,7 +144,9 @@ tests:
               evidence: "fault 1200 1200 SeparateCluster/warning/e/pi-2/microk8s\ninterval 60"
               summary: "microk8s: pi-2 is a cluster of its own. Let it join, or give its cluster another name"
               over: "microk8s: pi-2, separate cluster alert cleared"
-              action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
+              action: >-
+                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
@@ -188,7 +194,9 @@ tests:
               evidence: "fault 1200 1200 SeparateCluster/warning///microk8s\ninterval 60"
               summary: "microk8s: 2 clusters have this name, one hides the faults of another. Give each its own"
               over: "microk8s: separate cluster alert cleared"
-              action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
+              action: >-
+                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
@@ -311,7 +319,9 @@ tests:
               evidence: "fault 780 780 GhostMember/warning/microk8s/pi-4\ninterval 60"
               summary: "microk8s: member pi-4 is down, it has a gap in its log. See the runbook"
               over: "microk8s: member pi-4, not responding alert cleared"
-              action: "On pi-4: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `microk8s remove-node 10.0.0.4 --force`."
+              action: >-
+                On pi-4: `microk8s start`. If it stays down, see the runbook. If the node is gone for good, run on another one: `microk8s
+                remove-node 10.0.0.4 --force`.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
@@ -320,7 +330,9 @@ tests:
               evidence: "fault 780 780 GhostMember/warning/microk8s/pi-5\ninterval 60"
               summary: "microk8s: member pi-5 has not responded for 12 min. Start it, or remove it if it no longer exists"
               over: "microk8s: member pi-5, not responding alert cleared"
-              action: "On pi-5: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `microk8s remove-node pi-5 --force`."
+              action: >-
+                On pi-5: `microk8s start`. If it stays down, see the runbook. If the node is gone for good, run on another one: `microk8s
+                remove-node pi-5 --force`.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
@@ -354,7 +366,7 @@ tests:
               subjects: "pi-2"
               summary: "microk8s: front-proxy-client.crt on pi-2 has expired. Renew it"
               over: "microk8s: front-proxy-client.crt, certificate expiry alert cleared"
-              action: "On pi-2: `sudo microk8s refresh-certs -e front-proxy-client.crt`, one node at a time."
+              action: "On pi-2: `sudo /snap/bin/microk8s refresh-certs -e front-proxy-client.crt`, one node at a time."
               description: "Without it, `kubectl top` and other extensions of the API fail."
               condition: 'floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30'
               runbook_url: /runbooks/CertExpiring
@@ -376,7 +388,7 @@ tests:
               evidence: "fault 300 300 StoreFrozen/critical/microk8s\ninterval 60"
               summary: "microk8s: nothing is stored, although all voters have space. Check that Kubernetes runs"
               over: "microk8s: frozen datastore alert cleared"
-              action: "On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`."
+              action: "On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`."
               description: "The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write, or Kubernetes does not run."
               condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: /runbooks/StoreFrozen

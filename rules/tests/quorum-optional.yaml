@@ -25,7 +25,7 @@ tests:
               summary: "microk8s: fewer than 3 voters, 1 standby is not promoted. Check the leader's log"
               over: "microk8s: standby not promoted alert cleared"
               action: >-
-                Read the log on the leader: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port
+                Read the log on the leader: `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port
                 19001 and the certificate.
               description: >-
                 The leader should replace a failed voter with a standby within half a minute, and has not done so.
@@ -147,7 +147,7 @@ tests:
               summary: "microk8s: pi-2 has a different member list than the leader, it may be behind. Check its log"
               over: "microk8s: pi-2, member list alert cleared"
               action: >-
-                On pi-2: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
+                On pi-2: `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
               description: "A voter or standby should have the leader's member list within seconds."
               condition: 'max by (cluster, node) (quorum_peer_table_differs) == 1'
               runbook_url: /runbooks/RoleTableDiffers
@@ -265,7 +265,7 @@ tests:
               summary: "pi-1: 190.7MiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-1: datastore disk space alert cleared"
               action: >-
-                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.
+                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
               condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'
@@ -276,7 +276,7 @@ tests:
               summary: "pi-2: 3.725GiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-2: datastore disk space alert cleared"
               action: >-
-                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.
+                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
               condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'
@@ -304,7 +304,7 @@ tests:
               summary: "pi-1: dqlite found 1 corrupt file and repaired the datastore. Check the disk"
               over: "pi-1: corrupt datastore files alert cleared"
               action: >-
-                Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*`
+                Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*`
                 files.
               description: >-
                 dqlite renamed the damaged file and copied its content from another node. The disk may do it again.

@@ -22,7 +22,7 @@ tests:
               evidence: "fault 720 720 ApiServerDown/warning/microk8s/pi-2\ninterval 60"
               summary: "microk8s: Kubernetes keeps crashing on pi-2. Read the log of kubelite there, upgrade no other node"
               over: "microk8s: pi-2, API server alert cleared"
-              action: "On pi-2: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`."
+              action: "On pi-2: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes."
               description: "The API server on this node is not ready, although the host is up. Another node still has one."
               condition: 'max by (node) (quorum_api_server_ready) == 0'
               runbook_url: /runbooks/ApiServerDown

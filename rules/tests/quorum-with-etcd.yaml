@@ -86,7 +86,9 @@ tests:
               evidence: "fault 1200 1200 GhostMember/warning/k3s/pi-4\ninterval 60"
               summary: "k3s: member pi-4 has not responded for 12 min. Start it, or remove it if it no longer exists"
               over: "k3s: member pi-4, not responding alert cleared"
-              action: "On pi-4: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `etcdctl member remove ID`."
+              action: >-
+                On pi-4: start etcd. If it stays down, see the runbook. If the node is gone for good, run on another one: `etcdctl member
+                remove ID`.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
@@ -128,7 +130,7 @@ tests:
               evidence: "fault 1200 1200 StoreFrozen/critical/k3s\ninterval 60"
               summary: "k3s: etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs"
               over: "k3s: frozen datastore alert cleared"
-              action: "On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server."
+              action: "On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server."
               description: "The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write, or Kubernetes does not run."
               condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: /runbooks/StoreFrozen

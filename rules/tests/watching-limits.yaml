@@ -17,7 +17,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, role: zfs}
             exp_annotations:
               evidence: "fault 1800 1800 SeriesLeftOut/warning/gjallarhorn-exporter/odin/zfs\ninterval 900"
-              summary: "odin: 120 zfs series left out, alerts may be missing. Run gjallarhorn-exporter explain zfs"
+              summary: "odin: 120 zfs series left out, alerts may be missing"
               over: "odin: zfs, left-out series alert cleared"
               action: >-
                 See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let the role watch less, or report it as a bug if that

@@ -114,7 +114,7 @@ tests:
               summary: "pi-2: alert router cannot write to disk, a restart would lose alerts. Check df -h and dmesg"
               over: "pi-2: router journal alert cleared"
               action: >-
-                Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `dmesg -T | tail -50`.
+                Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `sudo dmesg -T | tail -50`.
               description: >-
                 Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the
                 router until the disk works.

@@ -81,8 +81,7 @@ tests:
               evidence: "fault 300 300 RoleMissing/critical/gjallarhorn-exporter/odin/zfs\ninterval 15"
               summary: "odin: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs"
               over: "odin: missing ZFS alert cleared"
-              action: >-
-                Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+              action: "Run `modprobe zfs`. If it fails, install the module as the runbook says. Then reboot, which imports the pools."
               description: >-
                 This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
               condition: 'gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0'
@@ -126,7 +125,7 @@ tests:
               summary: "odin: ZFS has not responded for 2m 15s, a disk may be dead. Check dmesg -T"
               over: "odin: ZFS hang alert cleared"
               action: >-
-                Run `dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet,
+                Run `sudo dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet,
                 they would hang too.
               description: >-
                 A call from the exporter to ZFS does not return (pool_stats). Most often a disk or controller neither answers
@@ -138,7 +137,7 @@ tests:
               evidence: "fault 180 180 SourceBlocked/warning/gjallarhorn-exporter/pi-2/pi/gencmd\ninterval 15"
               summary: "pi-2: reading pi gencmd has hung for 2m 15s, its alerts may not fire. Check dmesg -T"
               over: "pi-2: pi gencmd, hanging read alert cleared"
-              action: "Run `dmesg -T | tail -50` and look for errors of the disk or the firmware."
+              action: "Run `sudo dmesg -T | tail -50` and look for errors of the disk or the firmware."
               description: >-
                 A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and
                 alerts that need them cannot fire.
@@ -279,7 +278,7 @@ tests:
               summary: "odin: helper process for zfs pool_stats died. Check dmesg -T, then restart the exporter"
               over: "odin: zfs pool_stats, dead helper alert cleared"
               action: >-
-                Check for a kernel crash: `dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none: `systemctl restart
+                Check for a kernel crash: `sudo dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none: `systemctl restart
                 gjallarhorn-exporter`.
               description: >-
                 The child process that makes the kernel calls is gone. The exporter does not start a new one: after

@@ -76,7 +76,9 @@ tests:
               summary: "odin: disk …1234 in pool tank has 14 errors. Check its cable and SMART"
               <<: &errors
                 over: "odin: disk …1234 in pool tank, errors alert cleared"
-                action: "Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank`. If it is the disk: `zpool replace tank OLD NEW`."
+                action: >-
+                  Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank` and `zpool scrub tank`. If it is the disk:
+                  `zpool replace tank OLD NEW`.
                 description: >-
                   Disk ata-WDC_WD40EFRX_WD-WCC7K0AB1234 (mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234) has had read, write or
                   checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other
@@ -128,7 +130,9 @@ tests:
               evidence: "fault 300 300 ZfsDeviceErrors/warning/gjallarhorn-exporter/odin/tank/mirror-0/sda\ninterval 15"
               summary: "odin: disk sda in pool tank has 1 error. Check its cable and SMART"
               over: "odin: disk sda in pool tank, errors alert cleared"
-              action: "Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank`. If it is the disk: `zpool replace tank OLD NEW`."
+              action: >-
+                Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank` and `zpool scrub tank`. If it is the disk: `zpool
+                replace tank OLD NEW`.
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared.
                 ZFS repaired what it could from the other disks.

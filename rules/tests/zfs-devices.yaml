@@ -30,7 +30,7 @@ tests:
               summary: "odin: disk …0003 in pool tank is very slow to answer. Check its cable and SMART"
               over: "odin: disk …0003 in pool tank, slow disk alert cleared"
               action: >-
-                Find the cause: `smartctl -a DISK` and `dmesg -T | tail -50`. If it is the disk, replace it before it fails:
+                Find the cause: `smartctl -a DISK` and `sudo dmesg -T | tail -50`. If it is the disk, replace it before it fails:
                 `zpool replace tank OLD NEW`.
               description: >-
                 Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) had 2 slow requests within the last hour: it took over
@@ -109,7 +109,7 @@ tests:
               summary: "odin: pool tank has not resilvered anything for 3 hours. Check dmesg -T"
               over: "odin: pool tank, stalled resilver alert cleared"
               action: >-
-                Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v tank 5`.
+                Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool iostat -v tank 5`.
               description: >-
                 Until the resilver has finished, tank can lose fewer disks than it was built for.
               condition: 'changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0'

@@ -34,7 +34,7 @@ tests:
               over: "odin: pool tank, errors on most disks alert cleared"
               action: &check >-
                 Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory
-                (`dmesg -T | tail -50`). Then run `zpool clear tank` and `zpool scrub tank`.
+                (`sudo dmesg -T | tail -50`). Then run `zpool clear tank` and `zpool scrub tank`.
               description: Disks seldom fail together. A new disk would get the same errors, and its resilver can damage data.
               condition: 'count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total) > 0) >= 3'
               runbook_url: /runbooks/ZfsErrorsOnMostDisks

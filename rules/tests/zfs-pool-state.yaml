@@ -208,7 +208,7 @@ tests:
               summary: "odin: pool tank is not responding, write stuck for 2m 15s. Check cable and controller"
               over: "odin: pool tank, stuck write alert cleared"
               action: >-
-                Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then reseat or power-cycle the disk that
+                Do not run `zpool` yet, it may hang too. Run `sudo dmesg -T | tail -50`, then reseat or power-cycle the disk that
                 is named there.
               description: >-
                 The disks of tank neither answer nor report an error, so `zpool status` still says ONLINE. Programs that

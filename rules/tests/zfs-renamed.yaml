@@ -64,7 +64,9 @@ tests:
             exp_annotations:
               summary: "odin: disk sda in pool tank has 60 errors. ZFS calls it DEGRADED"
               over: "odin: disk sda in pool tank, errors alert cleared"
-              action: "Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank`. If it is the disk: `zpool replace tank OLD NEW`."
+              action: >-
+                Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank` and `zpool scrub tank`. If it is the disk: `zpool
+                replace tank OLD NEW`.
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired
                 what it could from the other disks.

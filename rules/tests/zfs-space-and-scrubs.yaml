@@ -113,9 +113,11 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
               evidence: "fault 1560 1560 ZfsPoolCapacity/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
-              summary: "odin: pool tank is 90 % full. Free space, or add disks"
+              summary: "odin: pool tank is 90 % full. Free space"
               over: "odin: pool tank, 90 % full alert cleared"
-              action: "See what takes up the space: `zfs list -o space -r tank`."
+              action: >-
+                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. See what all up to
+                one would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has.
               description: "ZFS slows down above 90 %, and writes fail when the pool is full."
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90'
               runbook_url: /runbooks/ZfsPoolCapacity
@@ -142,10 +144,11 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
               evidence: "fault 960 960 ZfsPoolFull/critical/gjallarhorn-exporter/odin/tank\ninterval 60"
-              summary: "odin: pool tank is 96 % full, writes will soon fail. Free space now"
+              summary: "odin: pool tank is 96 % full, writes will soon fail. Free space"
               over: "odin: pool tank, almost full alert cleared"
               action: >-
-                See what takes up the space: `zfs list -o space -r tank`.
+                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. See what all up to
+                one would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'
@@ -197,10 +200,11 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: small}
             exp_annotations:
               evidence: "fault 360 360 ZfsPoolFull/critical/gjallarhorn-exporter/odin/small\ninterval 60"
-              summary: "odin: pool small is 100 % full, writes fail. Free space now"
+              summary: "odin: pool small is 100 % full, writes fail. Free space"
               over: "odin: pool small, almost full alert cleared"
               action: >-
-                See what takes up the space: `zfs list -o space -r small`.
+                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot small`. See what all up to
+                one would free: `zfs destroy -nv small@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'

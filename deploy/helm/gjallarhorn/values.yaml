@@ -110,6 +110,7 @@ router:
   # A port of every node (30000 to 32767) on which your network reaches the router's pages, such as /wall. 0: only inside the cluster.
   # Needs `tokenSecret`.
   nodePort: 0
+  # Kubernetes refuses to change these after the installation.
   storage:
     size: 1Gi
     className: ""

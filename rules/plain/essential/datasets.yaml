@@ -95,7 +95,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} && zpool import {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+      action: If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} && zpool import -l {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
       description: '{{ $labels.pool }} can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered.'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, read-only alert cleared'
       runbook_url: /runbooks/ZfsPoolReadOnly

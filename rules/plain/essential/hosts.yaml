@@ -22,7 +22,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
-        Find what is large: `sudo du -xh {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
         {{- if match "^(/|/var|/var/log)?$" $labels.mountpoint }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
       over: '{{ stripPort $labels.instance }}: full disk alert cleared'
@@ -43,14 +43,21 @@ groups:
           )
         ) / 2^30
         and ((node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes)) < 1 - 90 / 100
-      ) < 20
+        and ((
+          host_filesystem_avail_bytes
+          or (
+            node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}
+            unless node_filesystem_readonly{device=~"/dev/loop.+"} == 1
+          )
+        ) < 20 * 2^30 or ((node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes)) < 5 / 100)
+      )
     for: 1h
     labels:
       severity: warning
     annotations:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
-        Find what is large: `sudo du -xh {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
         {{- if match "^/boot" $labels.mountpoint }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
       description: Programs fail when they write to a full disk.
       over: |-
@@ -75,7 +82,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
-        Find folders with many small files: `sudo du -x --inodes {{ or $labels.mountpoint "/" | printf "%q" }} | sort -n | tail -20`.
+        Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.mountpoint "/" | printf "%q" }} | sort -n | tail -20`.
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
       over: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
@@ -92,7 +99,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed it on purpose, unmount it and take it out of `/etc/fstab`.
+      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`.
       description: Programs miss its files. While it is not mounted, their new files fill another disk.
       over: '{{ stripPort $labels.instance }}: {{ $labels.mountpoint }}, missing disk alert cleared'
       runbook_url: /runbooks/HostDiskMissing

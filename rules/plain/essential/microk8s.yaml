@@ -14,8 +14,8 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{ else -}}
-        On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`, `remove-node` or `reset`.
+        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+        On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`, `remove-node` or `reset`.
       description: No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
       over: '{{ $labels.cluster }}: Kubernetes down alert cleared'
       runbook_url: /runbooks/KubernetesDown
@@ -39,8 +39,8 @@ groups:
       severity: warning
     annotations:
       action: |-
-        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}`sudo microk8s refresh-certs -e server.crt`{{ else -}}
-        `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{ end }}.
+        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}`sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+        `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{ end }}.
       description: The API server on this node is not ready, although the host is up. Another node still has one.
       over: '{{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared'
       runbook_url: /runbooks/ApiServerDown
@@ -65,7 +65,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
+      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
       description: Kubernetes starts its pods on other nodes, except those with a volume on this one.
       over: '{{ $labels.cluster }}: {{ $labels.node }}, Node not ready alert cleared'
       runbook_url: /runbooks/NodeNotReady

@@ -12,7 +12,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Use a short, thick cable and the official power supply for this board. Until then, unplug USB disks: they draw the most power.'
+      action: Shut the board down. Then give it a short, thick cable and its official power supply.
       description: The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets the board.
       over: '{{ stripPort $labels.instance }}: power supply alert cleared'
       runbook_url: /runbooks/PiUnderVoltage

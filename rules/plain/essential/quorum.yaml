@@ -24,7 +24,8 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}Let the node join, if it should be a member.{{ else -}}
-        To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{ end }} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+        To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes objects.
+        {{- end }} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
       description: Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
       over: '{{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}, {{ end }}separate cluster alert cleared'
       runbook_url: /runbooks/SeparateCluster
@@ -238,7 +239,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ else }}{{ $labels.node }}{{ end }} --force`{{ end }}.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook. If the node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ else }}{{ $labels.node }}{{ end }} --force`{{ end }}.'
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
       over: '{{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared'
       runbook_url: /runbooks/GhostMember
@@ -262,7 +263,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
-        On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+        On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo /snap/bin/microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
         {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
         {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
       description: |-
@@ -317,7 +318,7 @@ groups:
     annotations:
       action: |-
         On {{ stripPort $labels.instance }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd's log, and check its disk and port 2380.{{ else -}}
-        `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{ end }} Do not stop any other node.
+        `df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{ end }} Do not stop any other node.
       description: This voter answers on the network but does not store anything. It is no help when another voter fails.
       over: '{{ $labels.cluster }}: voter {{ stripPort $labels.instance }}, disk alert cleared'
       runbook_url: /runbooks/VoterLagging
@@ -364,11 +365,11 @@ groups:
         {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
         On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.
         {{- else }}{{ $writable := query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) ALERTS{alertname="SeparateCluster"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) }}{{ if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) ALERTS{alertname="SeparateCluster"}` $labels.cluster $labels.cluster)) -}}
-        On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
+        On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
         {{- else if $writable -}}
-        On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.
+        On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.
         {{- else -}}
-        {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
+        {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
         Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{ end }}
         {{- end }}{{ end }}
       description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) ALERTS{alertname="SeparateCluster"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) ALERTS{alertname="SeparateCluster"}` $labels.cluster $labels.cluster))) }}, or Kubernetes does not run{{ end }}.'

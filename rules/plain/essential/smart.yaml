@@ -44,15 +44,15 @@ groups:
     expr: |-
       time() - smart_disk_gone_timestamp_seconds < 3 * 86400
       unless on (instance, serial) (zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))
-    for: 2m
+    for: 15m
     labels:
       severity: warning
     annotations:
       action: 'Reconnect or replace it. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter''s configuration.'
-      description: A RAID controller hides that a disk has died, until the next one does.
+      description: A RAID volume hides that a disk has died, until the next one does.
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared'
       runbook_url: /runbooks/SmartDiskGone
-      summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check it, and its RAID volume'
+      summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check its RAID or LVM volume'
 
   # SmartErrorsGrowing, from rules/source/essential/smart.yaml
   - alert: SmartErrorsGrowing

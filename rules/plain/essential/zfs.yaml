@@ -67,7 +67,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then reseat or power-cycle the disk that is named there.
+      action: Do not run `zpool` yet, it may hang too. Run `sudo dmesg -T | tail -50`, then reseat or power-cycle the disk that is named there.
       description: The disks of {{ $labels.pool }} neither answer nor report an error, so `zpool status` still says ONLINE. Programs that write to the pool hang.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stuck write alert cleared'
       runbook_url: /runbooks/ZfsPoolStalled
@@ -248,7 +248,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: 'Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
       description: Disks seldom fail together. A new disk would get the same errors, and its resilver can damage data.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, errors on most disks alert cleared'
       runbook_url: /runbooks/ZfsErrorsOnMostDisks
@@ -276,8 +276,8 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
-        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.{{ else -}}
-        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`. If it was a cable: `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`{{ if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev) }} and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`{{ end }}. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.{{ else -}}
+        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`. If it was a cable: `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
         {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
         {{- end }}
       description: |-
@@ -303,7 +303,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Look for the cause in `dmesg -T`. Then `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` ends this alert, also if you pulled the disk yourself.
+      action: Look for the cause in `sudo dmesg -T`. Then `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` ends this alert, also if you pulled the disk yourself.
       description: A bad cable, weak power or a dying disk will drop it again.
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), dropped disk alert cleared'
       runbook_url: /runbooks/ZfsDiskDropped
@@ -326,7 +326,7 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
-        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}` and `dmesg -T | tail -50`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}, replace it before it fails: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}` and `sudo dmesg -T | tail -50`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}, replace it before it fails: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
         {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
       description: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -391,7 +391,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} 5`.'
+      action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool iostat -v {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} 5`.'
       description: Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver alert cleared'
       runbook_url: /runbooks/ZfsResilverStalled
@@ -443,15 +443,19 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: |-
+        {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
+        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. See what all up to one would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{ end }}.
       description: |-
         ZFS slows down above 90 %, and writes fail when the pool is full.
         {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, 90 % full alert cleared'
       runbook_url: /runbooks/ZfsPoolCapacity
       summary: |-
-        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels -}}
-        {{ if eq .holder "snapshots" }}Delete snapshots of{{ else if eq .holder "data" }}Move data out of{{ else }}Reserve less for{{ end }} {{ reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}, or add disks
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
+        {{- reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
 
   # ZfsPoolFull, from rules/source/essential/zfs.yaml
   - alert: ZfsPoolFull
@@ -472,12 +476,16 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: |-
+        {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
+        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. See what all up to one would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{ end }}.
       description: |-
         The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
         {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full alert cleared'
       runbook_url: /runbooks/ZfsPoolFull
       summary: |-
-        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels -}}
-        {{ if eq .holder "snapshots" }}Delete snapshots of{{ else if eq .holder "data" }}Move data out of{{ else }}Reserve less for{{ end }} {{ reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }} now
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
+        {{- reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}

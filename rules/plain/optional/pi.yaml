@@ -171,7 +171,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.'
+      action: 'Check whether the firmware hangs: `sudo dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.'
       description: The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of date.
       over: '{{ stripPort $labels.instance }}: stuck sampler alert cleared'
       runbook_url: /runbooks/PiSamplerStale

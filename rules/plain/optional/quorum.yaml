@@ -13,7 +13,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Read the log on the leader: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the certificate.'
+      action: 'Read the log on the leader: `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the certificate.'
       description: The leader should replace a failed voter with a standby within half a minute, and has not done so.
       over: '{{ $labels.cluster }}: standby not promoted alert cleared'
       runbook_url: /runbooks/VoterNotPromoted
@@ -74,7 +74,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log{{ else }}`journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log{{ else }}`sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.'
       description: A voter or standby should have the leader's member list within seconds.
       over: '{{ $labels.cluster }}: {{ $labels.node }}, member list alert cleared'
       runbook_url: /runbooks/RoleTableDiffers
@@ -140,7 +140,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.'
+      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.'
       description: dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
       over: '{{ stripPort $labels.instance }}: datastore disk space alert cleared'
       runbook_url: /runbooks/StoreDiskLow
@@ -153,7 +153,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      action: 'Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
       over: '{{ stripPort $labels.instance }}: corrupt datastore files alert cleared'
       runbook_url: /runbooks/StoreCorrupt

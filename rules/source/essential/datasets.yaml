@@ -170,7 +170,7 @@ groups:
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, read-only alert cleared
           action: >-
             If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run
-            `zpool export ${quoted_pool} && zpool import ${quoted_pool}`.
+            `zpool export ${quoted_pool} && zpool import -l ${quoted_pool}`.
           description: >-
             {{ $labels.pool }} can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered.
           runbook_url: /runbooks/ZfsPoolReadOnly

@@ -111,30 +111,35 @@ groups:
             {{ stripPort $labels.instance }}: full disk alert cleared
           action: >-
             ${find_mount}
-            Find what is large: `sudo du -xh ${quoted_folder} | sort -h | tail -20`.
+            Find what is large: `sudo du -xh -t 10M ${quoted_folder} | sort -h | tail -20`.
             {{- if match "^(/|/var|/var/log)?$" ${mount_point} }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
           description: >-
             Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
           runbook_url: /runbooks/HostDiskFull
 
       - alert: HostDiskFilling
-        # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
-        numbers: {gibibytes: 20, percent: 90}
+        # Any disk. 10 % of a large disk is a lot, and 20 GiB is most of an SD card. But one night's backup takes more than 20 GiB of a
+        # large disk, so 5 % of that is little too. The value is in GiB.
+        numbers: {gibibytes: 20, percent: 90, percent_free: 5}
         settings:
-          limits: {gibibytes: 0.1 to 100000 GiB left, percent: 10 to 99 % full}
-          hint: It fires if both are reached
+          limits: {gibibytes: 0.1 to 100000 GiB left, percent: 10 to 99 % full, percent_free: 0 to 50 % left}
+          hint: It fires if `percent` and one of the others are reached
         for: 1h
         expr: |-
           min by (job, instance, device) (
             ${counted} / 2^30
             and ${free_part} < 1 - ${percent} / 100
-          ) < ${gibibytes}
-        condition: ${free} < ${gibibytes} * 2^30 and ${free} / ${size} < 1 - ${percent} / 100
+            and (${counted} < ${gibibytes} * 2^30 or ${free_part} < ${percent_free} / 100)
+          )
+        condition: >-
+          100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - ${percent}
+          and (host_filesystem_avail_bytes < ${gibibytes} * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < ${percent_free})
         while: |-
           min by (job, instance, device) (
             ${counted} / 2^30
             and ${free_part} < 1.1 * (1 - ${percent} / 100)
-          ) < 1.1 * ${gibibytes}
+            and (${counted} < 1.1 * ${gibibytes} * 2^30 or ${free_part} < 1.1 * ${percent_free} / 100)
+          )
         identity: [job, instance, device]
         subject: ${one_mount}
         healthy: |-
@@ -154,7 +159,7 @@ groups:
             {{ stripPort $labels.instance }}: ${folder}, disk space alert cleared
           action: >-
             ${find_mount}
-            Find what is large: `sudo du -xh ${quoted_folder} | sort -h | tail -20`.
+            Find what is large: `sudo du -xh -t 10M ${quoted_folder} | sort -h | tail -20`.
             {{- if match "^/boot" ${mount_point} }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
           description: Programs fail when they write to a full disk.
           runbook_url: /runbooks/HostDiskFilling
@@ -184,7 +189,7 @@ groups:
             {{ stripPort $labels.instance }}: ${folder}, too many files alert cleared
           action: >-
             ${find_mount}
-            Find folders with many small files: `sudo du -x --inodes ${quoted_folder} | sort -n | tail -20`.
+            Find folders with many small files: `sudo du -x --inodes -t 1000 ${quoted_folder} | sort -n | tail -20`.
           description: >-
             Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
           runbook_url: /runbooks/HostInodesLow
@@ -207,7 +212,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.mountpoint }}, missing disk alert cleared
           action: >-
-            Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed it on purpose, unmount it and take it out of `/etc/fstab`.
+            Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`.
           description: Programs miss its files. While it is not mounted, their new files fill another disk.
           runbook_url: /runbooks/HostDiskMissing
 

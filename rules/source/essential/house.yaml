@@ -32,7 +32,7 @@ groups:
         ) / 86400 - time() / 86400
       # Every exporter that could probe it answers, and none does.
       website_gone: |-
-        on () (house_probe_success or probe_success)
+        on () (house_probe_success or probe_success or gjallarhorn_build_info and on () present_over_time(house_probe_success[1h]))
         unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
         unless on (target) ${websites}
       # A file system is known by its mount point, because its device may have another name after a reboot.
@@ -82,7 +82,7 @@ groups:
           action: >-
             ${find_mount}
             Copy what you need from it ({{ $labels.device }}) first. Then look at
-            `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+            `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           description: >-
             The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks
             writable.

@@ -75,8 +75,8 @@ groups:
           over: >-
             {{ $labels.cluster }}: Kubernetes down alert cleared
           action: >-
-            {{ if ${expired} }}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{ else -}}
-            On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`,
+            {{ if ${expired} }}On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+            On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`,
             `remove-node` or `reset`.
           description: >-
             No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
@@ -109,8 +109,8 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared
           action: >-
-            On {{ $labels.node }}: {{ if ${expired_here} }}`sudo microk8s refresh-certs -e server.crt`{{ else -}}
-            `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{ end }}.
+            On {{ $labels.node }}: {{ if ${expired_here} }}`sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+            `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{ end }}.
           description: >-
             The API server on this node is not ready, although the host is up. Another node still has one.
           runbook_url: /runbooks/ApiServerDown
@@ -138,7 +138,7 @@ groups:
             {{ $labels.cluster }}: {{ $labels.node }}, Node not ready alert cleared
           action: >-
             See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}:
-            `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.
+            `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.
           description: >-
             Kubernetes starts its pods on other nodes, except those with a volume on this one.
           runbook_url: /runbooks/NodeNotReady

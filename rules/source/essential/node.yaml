@@ -3,17 +3,25 @@ groups:
   - name: gjallarhorn-node
     roles: [node]
     terms:
+      unread: gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1
       # All sources of the role can be read, so the check is ignored in the configuration or no longer applies.
       check_ignored: |-
         on (job, instance) node_conformity_info
-        unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1
+        unless on (job, instance) ${unread}
       hostname_checks: node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}
     rules:
       - alert: NodeSwapOn
         for: 1m
         expr: node_conformity_ok{check="swap_off"} == 0
+        # `swapoff -a` lasts until the next boot. The value is 1 while swap is off.
+        while: |-
+          node_conformity_ok{check="swap_off"}
+          and on (job, instance) node_conformity_ok{check=~"swap_off|swap_stays_off"} == 0
         identity: [job, instance]
-        healthy: node_conformity_ok{check="swap_off"}
+        # The second check has no sample if it is ignored, or if the host's files cannot be read.
+        healthy: |-
+          node_conformity_ok{check="swap_off"}
+          and on (job, instance) (node_conformity_ok{check="swap_stays_off"} or node_conformity_info unless on (job, instance) ${unread})
         removed: ${check_ignored}
         labels:
           severity: warning
@@ -21,16 +29,16 @@ groups:
           summary: >-
             {{ $known := query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
             {{ $on := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" -}}
-            {{ stripPort $labels.instance }}: swap is on
+            {{ stripPort $labels.instance }}: {{ if $value }}swap is off only until the next boot. Remove what turns it on{{ else }}swap is on
             {{- if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance) }} again{{ end }} (
             {{- with $on }}{{ reReplaceAll "^/dev/" "" (first .).Labels.device }}
             {{- if gt (len .) 1 }} and {{ len (slice . 1) }} more{{ end }}, {{ end -}}
             {{ if and $known (ne (first $known).Labels.by "unknown") }}brought back by {{ reReplaceAll "_" "-" (first $known).Labels.by }}
-            {{- else }}cause unknown{{ end }})
+            {{- else }}cause unknown{{ end }}){{ end }}
           over: >-
             {{ stripPort $labels.instance }}: swap alert cleared
           action: >-
-            Turn it off: `swapoff -a`. Then remove what turns it on, or it is back after the next reboot: the runbook has the commands.
+            Get the commands that turn it off for good: `gjallarhorn-exporter explain node`. `swapoff -a` lasts only until the next boot.
           description: >-
             Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does
             not refuse to run with swap.
@@ -58,8 +66,8 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: hostname alert cleared
           action: >-
-            Set one lowercase name on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when
-            the node leaves and joins again (runbook).
+            See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one:
+            `sudo hostnamectl set-hostname NAME`.
           description: >-
             Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
           runbook_url: /runbooks/NodeHostnameMismatch
@@ -82,7 +90,8 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: memory cgroup alert cleared
           action: >-
-            Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
+            Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`.
+            Then reboot one node at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
           description: >-
             Without it the kubelet may not start, and one pod can use all the memory of the node.
           runbook_url: /runbooks/NodeMemoryCgroupOff

@@ -53,8 +53,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: power supply alert cleared
           action: >-
-            Use a short, thick cable and the official power supply for this board. Until then, unplug USB
-            disks: they draw the most power.
+            Shut the board down. Then give it a short, thick cable and its official power supply.
           description: >-
             The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets
             the board.

@@ -22,7 +22,7 @@ groups:
           over: "prometheus: missing data alert cleared"
           action: >-
             On the host of Prometheus:
-            {{ if $labels.cause }}`timedatectl`. Correct the time.{{ else }}`df -h`. Free some space, or read `dmesg`.{{ end }}
+            {{ if $labels.cause }}`timedatectl`. Correct the time.{{ else }}`df -h`. Free some space, or read `sudo dmesg`.{{ end }}
           description: >-
             Prometheus has no sample of the last five minutes. Nothing is monitored.
           runbook_url: /runbooks/PrometheusNotStoring

@@ -129,7 +129,8 @@ groups:
             {{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}, {{ end }}separate cluster alert cleared
           action: >-
             {{ if ${etcd} }}Let the node join, if it should be a member.{{ else -}}
-            To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{ end }} To keep a cluster apart, set
+            To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes objects.
+            {{- end }} To keep a cluster apart, set
             `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
           description: >-
             Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
@@ -383,7 +384,8 @@ groups:
           over: >-
             {{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared
           action: >-
-            On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one:
+            On {{ $labels.node }}: {{ if ${etcd} }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook.
+            If the node is gone for good, run on another one:
             {{ if ${etcd} }}`etcdctl member remove ID`{{ else }}`microk8s remove-node
             {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ else }}{{ $labels.node }}{{ end }} --force`{{ end }}.
           description: >-
@@ -417,7 +419,7 @@ groups:
           action: >-
             {{ with ${expiring} | sortByLabel "instance" -}}
             On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}:
-            {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+            {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo /snap/bin/microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
             {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
             {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
           description: >-
@@ -479,7 +481,7 @@ groups:
             {{ $labels.cluster }}: voter {{ stripPort $labels.instance }}, disk alert cleared
           action: >-
             On {{ stripPort $labels.instance }}: {{ if ${etcd} }}read etcd's log, and check its disk and port 2380.{{ else -}}
-            `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{ end }}
+            `df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{ end }}
             Do not stop any other node.
           description: >-
             This voter answers on the network but does not store anything. It is no help when another voter fails.
@@ -523,11 +525,11 @@ groups:
             On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer
             stores the last write, most often since its disk was full for a moment.
             {{- else }}{{ $writable := ${all_writable} }}{{ if and $writable (${kubernetes_runs}) -}}
-            On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
+            On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
             {{- else if $writable -}}
-            On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.
+            On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.
             {{- else -}}
-            {{ if ${etcd} }}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
+            {{ if ${etcd} }}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
             Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{ end }}
             {{- end }}{{ end }}
           description: >-

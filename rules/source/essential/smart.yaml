@@ -99,8 +99,9 @@ groups:
           runbook_url: /runbooks/SmartDiskFailing
 
       - alert: SmartDiskGone
-        # A pool tells about its own disks, and one that was replaced there may be taken out days later.
-        for: 2m
+        # A pool tells about its own disks, and one that was replaced there may be taken out days later. The new disk of a
+        # planned change may come with the next run of the timer.
+        for: 15m
         expr: |-
           time() - smart_disk_gone_timestamp_seconds < 3 * 86400
           unless on (instance, serial) (zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))
@@ -115,13 +116,13 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check it, and its RAID volume
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check its RAID or LVM volume
           over: >-
             {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared
           action: >-
             Reconnect or replace it. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter's
             configuration.
-          description: A RAID controller hides that a disk has died, until the next one does.
+          description: A RAID volume hides that a disk has died, until the next one does.
           runbook_url: /runbooks/SmartDiskGone
 
       - alert: SmartErrorsGrowing

@@ -37,6 +37,15 @@ groups:
         unless on (instance, role) gjallarhorn_role_expected == 1
       # Of the hostnames behind a target, the one that it has had for the longest time within a day.
       usual_name: topk by (job, instance) (1, count_over_time(host_name_info[1d]))
+      # The hosts that had another name with the same machine-id. Copied SD cards share one, so the new name must be nobody else's.
+      renamed: |-
+        host_name_info
+        and on (job, instance) (
+          node_conformity_info and on (job, instance, machine_id_hash) count by (job, instance, machine_id_hash) (
+            group by (job, instance, machine_id_hash, hostname) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]))
+          ) > 1
+        )
+        unless on (nodename) ${usual_name}
       role_forgotten: |-
         on (job, instance) gjallarhorn_role_expected
         unless on (job, instance, role) gjallarhorn_role_expected == 1
@@ -166,7 +175,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: missing ZFS alert cleared
           action: >-
-            {{ if $value }}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+            {{ if $value }}Run `modprobe zfs`. If it fails, install the module as the runbook says. Then reboot, which imports the pools.
             {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run
             `modprobe zfs` there.{{ end }}
           description: >-
@@ -216,6 +225,9 @@ groups:
         expr: |-
           host_name_info{nodename!~"[0-9a-f]{12}"}
           unless on (job, instance, nodename) ${usual_name}
+          # It has the name by which Prometheus asks for it.
+          unless on (job, instance, nodename) label_replace(host_name_info, "nodename", "$1", "instance", "([^.:]+).*")
+          unless on (job, instance) (${renamed})
         condition: host_name_info unless ${usual_name}
         identity: [job, instance, nodename]
         # The old name is back.
@@ -255,7 +267,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: ZFS hang alert cleared
           action: >-
-            Run `dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they
+            Run `sudo dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they
             would hang too.
           description: >-
             A call from the exporter to ZFS does not return ({{ $labels.source }}). Most often a disk or controller neither
@@ -280,7 +292,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, hanging read alert cleared
           action: >-
-            Run `dmesg -T | tail -50` and look for errors of the disk or the firmware.
+            Run `sudo dmesg -T | tail -50` and look for errors of the disk or the firmware.
           description: >-
             A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and alerts that
             need them cannot fire.
@@ -366,7 +378,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, dead helper alert cleared
           action: >-
-            Check for a kernel crash: `dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none:
+            Check for a kernel crash: `sudo dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none:
             `systemctl restart gjallarhorn-exporter`.
           description: >-
             The child process that makes the kernel calls is gone. The exporter does not start a new one: after a kernel
@@ -384,8 +396,7 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing. Run
-            gjallarhorn-exporter explain {{ $labels.role }}
+            {{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.role }}, left-out series alert cleared
           action: >-
@@ -586,7 +597,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: router journal alert cleared
           action: >-
-            Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `dmesg -T | tail -50`.
+            Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `sudo dmesg -T | tail -50`.
           description: >-
             Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the router until
             the disk works.

@@ -44,7 +44,7 @@ groups:
             {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }}, latency alert cleared
           action: >-
             ${current_labels}
-            Check the cable of the disk ({{ $labels.name }}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it
+            Check the cable of the disk ({{ $labels.name }}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it
             {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
             : {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
             {{ (first .).Labels.steps }}{{ else }}`{{ .Labels.replace }}`{{ end }}{{ end }}.

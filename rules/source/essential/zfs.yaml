@@ -71,7 +71,7 @@ groups:
       # As in exporters/zfs/src/disks/advice.rs.
       check_shared: >-
         Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory
-        (`dmesg -T | tail -50`). Then run `zpool clear ${pool}` and `zpool scrub ${pool}`.
+        (`sudo dmesg -T | tail -50`). Then run `zpool clear ${pool}` and `zpool scrub ${pool}`.
       # The sentences here are for an exporter that has none.
       repair: >-
         {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
@@ -127,10 +127,16 @@ groups:
         {{ range $info }}The disk (${facts}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
       # What takes the space of a pool, the largest part first.
       holders: query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)
+      most: >-
+        {{ with ${holders} }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
+        {{- reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
       free_space: >-
-        {{ with ${holders} }}{{ with (first .).Labels -}}
-        {{ if eq .holder "snapshots" }}Delete snapshots of{{ else if eq .holder "data" }}Move data out of{{ else }}Reserve less for{{ end }}
-        {{ reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
+        {{ $set := $labels.pool }}{{ $holder := "" }}{{ with ${holders} }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation ${pool}`
+        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`.
+        See what all up to one would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them. Keep the last one that a
+        replica has{{ end }}.
       held_by: >-
         {{- range ${holders} }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
       # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
@@ -246,7 +252,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stuck write alert cleared
           action: >-
-            Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then reseat or power-cycle the disk that is named
+            Do not run `zpool` yet, it may hang too. Run `sudo dmesg -T | tail -50`, then reseat or power-cycle the disk that is named
             there.
           description: >-
             The disks of {{ $labels.pool }} neither answer nor report an error, so `zpool status` still says ONLINE.
@@ -263,6 +269,7 @@ groups:
         removed: |-
           on (job, instance) zfs_up == 1
           unless on (job, instance, pool) zfs_pool_expected
+          or ${open} and on (job, instance) gjallarhorn_role_expected{role="zfs"} == 0
         labels:
           severity: critical
         annotations:
@@ -496,7 +503,7 @@ groups:
           action: >-
             ${info}
             {{ if ${most_have_errors} }}${check_shared}{{ else -}}
-            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}`{{ if ${has_earlier} }} and `zpool scrub ${pool}`{{ end }}. If it is the disk${disk_name}: ${replace}.
+            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}` and `zpool scrub ${pool}`. If it is the disk${disk_name}: ${replace}.
             {{- end }}
           description: >-
             ${info}
@@ -520,7 +527,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), dropped disk alert cleared
           action: >-
-            Look for the cause in `dmesg -T`. Then `zpool scrub ${pool}` ends this alert, also if you pulled the disk yourself.
+            Look for the cause in `sudo dmesg -T`. Then `zpool scrub ${pool}` ends this alert, also if you pulled the disk yourself.
           description: A bad cable, weak power or a dying disk will drop it again.
           runbook_url: /runbooks/ZfsDiskDropped
 
@@ -560,7 +567,7 @@ groups:
             {{ stripPort $labels.instance }}: disk ${disk} in pool {{ $labels.pool }}, slow disk alert cleared
           action: >-
             ${info}
-            Find the cause: ${smartctl} and `dmesg -T | tail -50`. If it is the disk${disk_name}, replace it before it fails: ${replace}.
+            Find the cause: ${smartctl} and `sudo dmesg -T | tail -50`. If it is the disk${disk_name}, replace it before it fails: ${replace}.
           description: >-
             ${info}
             ${described} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took
@@ -628,7 +635,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver alert cleared
           action: >-
-            Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v
+            Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool iostat -v
             ${pool} 5`.
           description: >-
             Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
@@ -689,11 +696,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. ${free_space}, or add disks
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. ${most}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, ${percent} % full alert cleared
-          action: >-
-            See what takes up the space: `zfs list -o space -r ${pool}`.
+          action: ${free_space}
           description: >-
             ZFS slows down above 90 %, and writes fail when the pool is full.
             ${held_by}
@@ -725,11 +731,10 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes
-            {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. ${free_space} now
+            {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. ${most}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full alert cleared
-          action: >-
-            See what takes up the space: `zfs list -o space -r ${pool}`.
+          action: ${free_space}
           description: >-
             The pool is full, or will be within ${hours} hours at this rate. Then every write fails with "no space left on device".
             ${held_by}

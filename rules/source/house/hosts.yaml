@@ -77,7 +77,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: repeated reboots alert cleared
           action: >-
-            Check the power supply and the cable first. Then read how the last run ended: `journalctl -b -1 -n 50`.
+            Check the power supply and the cable first. Then read how the last run ended: `sudo journalctl -b -1 -n 50`.
           description: >-
             A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
           runbook_url: /runbooks/HostRebootLoop
@@ -121,7 +121,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: out of memory alert cleared
           action: >-
-            See which program it was: `journalctl -k -g 'killed process'`. Then check whether it runs again.
+            See which program it was: `sudo journalctl -k -g 'killed process'`. Then check whether it runs again.
           description: >-
             The host had less than ${percent_at_kill}% of its memory left when the kernel killed a program.
           runbook_url: /runbooks/HostOutOfMemory
@@ -141,7 +141,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: memory limit alert cleared
           action: >-
-            See which program it was: `journalctl -k -g 'killed process'`. If the line says `Memory cgroup`, raise the limit of its
+            See which program it was: `sudo journalctl -k -g 'killed process'`. If the line says `Memory cgroup`, raise the limit of its
             container or service.
           description: >-
             The host had enough memory when it was measured. A container or service reached its own limit, or a program took all
@@ -164,7 +164,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: memory error alert cleared
           action: >-
-            Stop what writes important data, and shut the host down. The log names the memory module: `journalctl -k -g EDAC`.
+            Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down.
           description: >-
             ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
           runbook_url: /runbooks/EccUncorrected
@@ -188,7 +188,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: corrected memory errors alert cleared
           action: >-
-            See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return,
+            See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return,
             replace it.
           description: >-
             ECC memory corrected these errors, so no data is wrong yet.
@@ -277,7 +277,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared
           action: >-
-            Read why: `journalctl -u {{ $labels.name }} -n 50`. Then start it: `sudo systemctl restart {{ $labels.name }}`.
+            Read why: `sudo journalctl -u '{{ $labels.name }}' -n 50`. Then start it: `sudo systemctl restart '{{ $labels.name }}'`.
           description: >-
             systemd has given up on this unit. It does not start again by itself.
           runbook_url: /runbooks/HostUnitFailed

@@ -282,7 +282,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: stuck sampler alert cleared
           action: >-
-            Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.
+            Check whether the firmware hangs: `sudo dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.
           description: >-
             The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of date.
           runbook_url: /runbooks/PiSamplerStale

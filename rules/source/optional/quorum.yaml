@@ -46,7 +46,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: standby not promoted alert cleared
           action: >-
-            Read the log on the leader: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the
+            Read the log on the leader: `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the
             certificate.
           description: >-
             The leader should replace a failed voter with a standby within half a minute, and has not done so.
@@ -141,7 +141,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, member list alert cleared
           action: >-
-            On {{ $labels.node }}: {{ if ${etcd} }}read etcd's log{{ else }}`journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.
+            On {{ $labels.node }}: {{ if ${etcd} }}read etcd's log{{ else }}`sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.
           description: >-
             A voter or standby should have the leader's member list within seconds.
           runbook_url: /runbooks/RoleTableDiffers
@@ -244,7 +244,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: datastore disk space alert cleared
           action: >-
-            See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.
+            See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.
           description: >-
             dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
           runbook_url: /runbooks/StoreDiskLow
@@ -264,7 +264,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: corrupt datastore files alert cleared
           action: >-
-            Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
+            Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
           description: >-
             dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
           runbook_url: /runbooks/StoreCorrupt

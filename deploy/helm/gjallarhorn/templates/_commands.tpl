@@ -30,6 +30,7 @@ Kubernetes must not use kubectl.
 - ["gjallarhorn-exporter explain ", "curl {{ $local }}:19134/explain/"]
 - [gjallarhorn-exporter discover, "{{ $kubectl }} exec $({{ $kubectl }} get pods -o name {{ $exporter }}) -- /gjallarhorn-exporter discover --root /host"]
 - [journalctl -u gjallarhorn-exporter -n, "sudo tail /var/log/containers/{{ $prefix }}* -n"]
+- [sudo gjallarhorn-exporter check, "sudo tail /var/log/containers/{{ $prefix }}* -n 20"]
 - ["run there: `systemctl status gjallarhorn", "run `systemctl status gjallarhorn"]
 - [systemctl status gjallarhorn-exporter, "{{ $kubectl }} get pods -o wide"]
 - [systemctl start gjallarhorn-exporter, "{{ $kubectl }} get pods {{ $here }}"]

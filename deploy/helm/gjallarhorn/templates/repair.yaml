@@ -54,9 +54,7 @@ spec:
   template:
     metadata:
       labels: {{- $selector | nindent 8 }}
-      {{- with include "gjallarhorn.imageChecksum" $scope }}
-      annotations: {{- . }}
-      {{- end }}
+      annotations: {{- include "gjallarhorn.imageChecksum" $scope }}
     spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
       priorityClassName: system-cluster-critical

@@ -367,7 +367,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100)<20 or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100 and(gjallarhorn:term:counted<20*2^30 or gjallarhorn:term:free_part<5/100))or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100)and(gjallarhorn:term:counted<1.1*20*2^30 or gjallarhorn:term:free_part<1.1*5/100)))and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFilling
@@ -491,7 +491,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")
+          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success or gjallarhorn_build_info and on()present_over_time(house_probe_success[1h]))unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")
         labels:
           alert_group: gjallarhorn-house
           alert_state: removed
@@ -559,7 +559,7 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          label_join(node_conformity_ok{check="swap_off"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"})
+          label_join(node_conformity_ok{check="swap_off"}==0 or on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)node_conformity_ok{check=~"swap_off|swap_stays_off"}==0)and on(job,instance)gjallarhorn:held{alertname="NodeSwapOn"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"}or node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1))
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeSwapOn
@@ -753,7 +753,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
+          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d]))unless on(job,instance,nodename)label_replace(host_name_info,"nodename","$1","instance","([^.:]+).*")unless on(job,instance)(host_name_info and on(job,instance)(node_conformity_info and on(job,instance,machine_id_hash)count by(job,instance,machine_id_hash)(group by(job,instance,machine_id_hash,hostname)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])))>1)unless on(nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d]))),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
         labels:
           alert_group: gjallarhorn-watching
           alertname: HostnameChanged
@@ -908,7 +908,7 @@ spec:
       - alert: HostRebootLoop
         annotations:
           action: 'Check the power supply and the cable first. Then read how the last run
-            ended: `journalctl -b -1 -n 50`.'
+            ended: `sudo journalctl -b -1 -n 50`.'
           condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds
             or host_boot_age_seconds)[1h:1m])) >= 3
           description: A weak power supply, a watchdog or a kernel panic restarts this host.
@@ -947,8 +947,8 @@ spec:
           severity: warning
       - alert: HostOutOfMemory
         annotations:
-          action: 'See which program it was: `journalctl -k -g ''killed process''`. Then
-            check whether it runs again.'
+          action: 'See which program it was: `sudo journalctl -k -g ''killed process''`.
+            Then check whether it runs again.'
           condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
             increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills
             < 10
@@ -970,8 +970,8 @@ spec:
           severity: warning
       - alert: HostMemoryLimitReached
         annotations:
-          action: 'See which program it was: `journalctl -k -g ''killed process''`. If the
-            line says `Memory cgroup`, raise the limit of its container or service.'
+          action: 'See which program it was: `sudo journalctl -k -g ''killed process''`.
+            If the line says `Memory cgroup`, raise the limit of its container or service.'
           condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
             increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills
             < 10
@@ -993,8 +993,8 @@ spec:
           severity: info
       - alert: EccUncorrected
         annotations:
-          action: 'Stop what writes important data, and shut the host down. The log names
-            the memory module: `journalctl -k -g EDAC`.'
+          action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`.
+            Then shut the host down.'
           condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h])))
             > 0
           description: ECC memory found an error that it could not correct. What was read
@@ -1013,7 +1013,7 @@ spec:
           severity: critical
       - alert: EccCorrected
         annotations:
-          action: 'See which module it is: `journalctl -k -g EDAC`. At the next occasion,
+          action: 'See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion,
             take it out and put it back. If the errors return, replace it.'
           condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d]))))
             > 10
@@ -1076,8 +1076,8 @@ spec:
           severity: warning
       - alert: HostUnitFailed
         annotations:
-          action: 'Read why: `journalctl -u {{$labels.name}} -n 50`. Then start it: `sudo
-            systemctl restart {{$labels.name}}`.'
+          action: 'Read why: `sudo journalctl -u ''{{$labels.name}}'' -n 50`. Then start
+            it: `sudo systemctl restart ''{{$labels.name}}''`.'
           condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"})
             == 1
           description: systemd has given up on this unit. It does not start again by itself.
@@ -1120,7 +1120,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
           description: Databases and logs cannot write to a full disk. MicroK8s stops pods
@@ -1143,10 +1143,10 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
-          condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 *
-            2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes
-            or host_filesystem_size_bytes) < 1 - 90 / 100
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
+          condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100
+            - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes
+            / host_filesystem_size_bytes < 5)
           description: Programs fail when they write to a full disk.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -1168,7 +1168,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
           condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
           description: Nothing can create a file when the inodes are used up, although `df
             -h` still shows free space.
@@ -1190,8 +1190,8 @@ spec:
           severity: warning
       - alert: HostDiskMissing
         annotations:
-          action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed
-            it on purpose, unmount it and take it out of `/etc/fstab`.
+          action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away
+            on purpose, add `noauto` to its options in `/etc/fstab`.
           condition: host_filesystem_mounted == 0 or host_filesystem_broken
           description: Programs miss its files. While it is not mounted, their new files
             fill another disk.
@@ -1259,7 +1259,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Copy what you need from it ({{$labels.device}}) first. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Copy what you need from it ({{$labels.device}}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
           description: The file system found damaged data within the last day. Many systems
             then stop all writing, although the disk still looks writable.
@@ -1476,7 +1476,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{else}}On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not run `microk8s leave`, `remove-node` or `reset`.
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`{{else}}On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not run `microk8s leave`, `remove-node` or `reset`.
           condition: max(quorum_api_server_ready) == 0
           description: No API server is ready. Running pods keep running, but nothing can
             be started, moved or changed.
@@ -1498,7 +1498,7 @@ spec:
         annotations:
           action: |-
             On {{$labels.node}}: {{if
-            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}`sudo microk8s refresh-certs -e server.crt`{{else}}`journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{end}}.
+            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}`sudo /snap/bin/microk8s refresh-certs -e server.crt`{{else}}`sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{end}}.
           condition: max by (node) (quorum_api_server_ready) == 0
           description: The API server on this node is not ready, although the host is up.
             Another node still has one.
@@ -1519,7 +1519,7 @@ spec:
       - alert: NodeNotReady
         annotations:
           action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On
-            {{$labels.node}}: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
+            {{$labels.node}}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
             -n 50`.'
           condition: quorum_kubernetes_node_ready == 0
           description: Kubernetes starts its pods on other nodes, except those with a volume
@@ -1646,8 +1646,8 @@ spec:
           severity: warning
       - alert: NodeSwapOn
         annotations:
-          action: 'Turn it off: `swapoff -a`. Then remove what turns it on, or it is back
-            after the next reboot: the runbook has the commands.'
+          action: 'Get the commands that turn it off for good: `curl localhost:19134/explain/node`.
+            `swapoff -a` lasts only until the next boot.'
           condition: node_conformity_ok{check="swap_off"} == 0
           description: 'Kubernetes does not account for swapped memory: instead of one pod
             being killed, the whole node gets slow. MicroK8s does not refuse to run with
@@ -1658,8 +1658,8 @@ spec:
           over: '{{stripPort $labels.instance}}: swap alert cleared'
           runbook_url: /runbooks/NodeSwapOn
           summary: |-
-            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if
-            query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
+            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: {{if
+            $value}}swap is off only until the next boot. Remove what turns it on{{else}}swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}}){{end}}
         expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted>=60
         labels:
           alert_group: ""
@@ -1667,8 +1667,8 @@ spec:
           severity: warning
       - alert: NodeHostnameMismatch
         annotations:
-          action: 'Set one lowercase name on the host: `hostnamectl set-hostname NAME`.
-            The name in the cluster changes only when the node leaves and joins again (runbook).'
+          action: 'See the names: `curl localhost:19134/explain/node`. Give the host the
+            name of its node, not a new one: `sudo hostnamectl set-hostname NAME`.'
           condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
             == 0
           description: Kubernetes knows a node by its name. With two names it registers
@@ -1690,7 +1690,8 @@ spec:
       - alert: NodeMemoryCgroupOff
         annotations:
           action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line
-            in `/boot/firmware/cmdline.txt`, then reboot.
+            in `/boot/firmware/cmdline.txt`. Then reboot one node at a time, when `curl
+            --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE` says yes.
           condition: node_conformity_ok{check="cgroup_memory"} == 0
           description: Without it the kubelet may not start, and one pod can use all the
             memory of the node.
@@ -1709,8 +1710,8 @@ spec:
           severity: warning
       - alert: PiUnderVoltage
         annotations:
-          action: 'Use a short, thick cable and the official power supply for this board.
-            Until then, unplug USB disks: they draw the most power.'
+          action: Shut the board down. Then give it a short, thick cable and its official
+            power supply.
           condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m])
             > 0 or rpi_throttle_active{condition="under_voltage"} == 1
           description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
@@ -1773,7 +1774,7 @@ spec:
       - alert: PrometheusNotStoring
         annotations:
           action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. Correct
-            the time.{{else}}`df -h`. Free some space, or read `dmesg`.{{end}}'
+            the time.{{else}}`df -h`. Free some space, or read `sudo dmesg`.{{end}}'
           description: Prometheus has no sample of the last five minutes. Nothing is monitored.
           over: 'prometheus: missing data alert cleared'
           runbook_url: /runbooks/PrometheusNotStoring
@@ -1832,7 +1833,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes objects.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
           condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
             > 1
           description: Exporters report different clusters under one name. Most often a
@@ -2003,8 +2004,8 @@ spec:
       - alert: GhostMember
         annotations:
           action: |-
-            On {{$labels.node}}: `curl localhost:19137/explain/quorum`. If the node is gone for good, run on another one: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}`etcdctl member remove ID`{{else}}`microk8s remove-node {{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{else}}{{$labels.node}}{{end}} --force`{{end}}.
+            On {{$labels.node}}: {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, run on another one: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}`etcdctl member remove ID`{{else}}`microk8s remove-node {{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{else}}{{$labels.node}}{{end}} --force`{{end}}.
           condition: max by (node) (quorum_peer_up) == 0
           description: A member without a vote is not responding. It cannot take the place
             of a voter that fails.
@@ -2026,7 +2027,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
+            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo /snap/bin/microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
           condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
             - time()) / 86400) < 30
           description: |-
@@ -2053,7 +2054,7 @@ spec:
         annotations:
           action: |-
             On {{stripPort $labels.instance}}: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else}}`df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else}}`df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
           condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) -
             quorum_raft_last_index > 1024
           description: This voter answers on the network but does not store anything. It
@@ -2076,7 +2077,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
           condition: max(delta(quorum_raft_last_index[1m])) == 0
           description: |-
             The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
@@ -2152,7 +2153,7 @@ spec:
         annotations:
           action: |-
             {{if
-            $value}}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `modprobe zfs` there.{{end}}
+            $value}}Run `modprobe zfs`. If it fails, install the module as the runbook says. Then reboot, which imports the pools.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `modprobe zfs` there.{{end}}
           condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
             gjallarhorn_role_active == 0
           description: This host had ZFS before, and now its kernel module is not loaded.
@@ -2215,8 +2216,8 @@ spec:
           severity: warning
       - alert: SourceBlocked
         annotations:
-          action: Run `dmesg -T | tail -50` and look for a disk that is named again and
-            again. Do not run `zpool` or `zfs` yet, they would hang too.
+          action: Run `sudo dmesg -T | tail -50` and look for a disk that is named again
+            and again. Do not run `zpool` or `zfs` yet, they would hang too.
           condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"})
             > 60
           description: A call from the exporter to ZFS does not return ({{$labels.source}}).
@@ -2236,7 +2237,8 @@ spec:
           severity: critical
       - alert: SourceBlocked
         annotations:
-          action: Run `dmesg -T | tail -50` and look for errors of the disk or the firmware.
+          action: Run `sudo dmesg -T | tail -50` and look for errors of the disk or the
+            firmware.
           condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"})
             > 60
           description: A call from the exporter to the kernel does not return. Its metrics
@@ -2282,7 +2284,7 @@ spec:
           severity: warning
       - alert: SourceLost
         annotations:
-          action: 'Check for a kernel crash: `dmesg -T | grep -iE ''oops|BUG|killed''`.
+          action: 'Check for a kernel crash: `sudo dmesg -T | grep -iE ''oops|BUG|killed''`.
             If there is none: `kubectl -n gjallarhorn delete pod -l app.kubernetes.io/component=exporter
             --field-selector spec.nodeName={{ $labels.instance }}`.'
           condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
@@ -2317,9 +2319,7 @@ spec:
             cleared'
           runbook_url: /runbooks/SeriesLeftOut
           summary: '{{stripPort $labels.instance}}: {{printf "%.0f" $value}} {{$labels.role}}
-            series left out, alerts may be missing. Run {{ if eq $labels.role "quorum" }}curl
-            localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{
-            end }}'
+            series left out, alerts may be missing'
         expr: |
           gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted>=900
         labels:
@@ -2328,7 +2328,7 @@ spec:
           severity: warning
       - alert: ExporterConfigRefused
         annotations:
-          action: 'See the reason: `sudo gjallarhorn-exporter check`.'
+          action: 'See the reason: `sudo tail /var/log/containers/gjallarhorn-* -n 20`.'
           condition: gjallarhorn_config_refused == 1
           description: The file has a mistake, has become empty, or may not be read. What
             you have added to it is not monitored.
@@ -2473,8 +2473,8 @@ spec:
           severity: warning
       - alert: RouterJournalDown
         annotations:
-          action: 'Check whether the disk is full or read-only: `df -h`, `dmesg -T | tail
-            -50`.'
+          action: 'Check whether the disk is full or read-only: `df -h`, `sudo dmesg -T
+            | tail -50`.'
           condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0
           description: Alerts are still delivered from memory, and Alertmanager is asked
             to send them again. Do not restart the router until the disk works.
@@ -2812,7 +2812,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=120,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
+          label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=900,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskGone
@@ -3005,7 +3005,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1 or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)gjallarhorn_role_expected{role="zfs"}==0 or gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1 or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs
           alert_state: removed
@@ -3630,7 +3630,7 @@ spec:
         annotations:
           action: If it was imported so to rescue data, copy the data first. Otherwise stop
             what uses it and run `zpool export {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}
-            && zpool import {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
+            && zpool import -l {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
           condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected
           description: '{{$labels.pool}} can be read. Nothing can be written to it, and
             it is neither scrubbed nor resilvered.'
@@ -3699,8 +3699,7 @@ spec:
           action: 'Reconnect or replace it. If you removed it on purpose, list {{$labels.serial}}
             under `smart: ignore:` in the exporter''s configuration.'
           condition: smart_disk_gone_timestamp_seconds
-          description: A RAID controller hides that a disk has died, until the next one
-            does.
+          description: A RAID volume hides that a disk has died, until the next one does.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3708,9 +3707,9 @@ spec:
             cleared'
           runbook_url: /runbooks/SmartDiskGone
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it
-            may be dead. Check it, and its RAID volume'
+            may be dead. Check its RAID or LVM volume'
         expr: |
-          gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted>=120
+          gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3853,7 +3852,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the cable of the disk ({{$labels.name}}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
           condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
             of its vdev. It slows down the whole pool, and may be about to fail.
@@ -3918,8 +3917,8 @@ spec:
           severity: critical
       - alert: ZfsPoolStalled
         annotations:
-          action: Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then
-            reseat or power-cycle the disk that is named there.
+          action: Do not run `zpool` yet, it may hang too. Run `sudo dmesg -T | tail -50`,
+            then reseat or power-cycle the disk that is named there.
           condition: zfs_pool_stalled_seconds > 60
           description: The disks of {{$labels.pool}} neither answer nor report an error,
             so `zpool status` still says ONLINE. Programs that write to the pool hang.
@@ -4056,7 +4055,7 @@ spec:
       - alert: ZfsErrorsOnMostDisks
         annotations:
           action: 'Most disks of the pool have errors, so replace none yet. Check what they
-            share: controller, cables, power supply and memory (`dmesg -T | tail -50`).
+            share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`).
             Then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}` and
             `zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
           condition: count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total)
@@ -4080,7 +4079,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range
@@ -4103,8 +4102,9 @@ spec:
           severity: warning
       - alert: ZfsDiskDropped
         annotations:
-          action: Look for the cause in `dmesg -T`. Then `zpool scrub {{reReplaceAll "^(.*
-            .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk yourself.
+          action: Look for the cause in `sudo dmesg -T`. Then `zpool scrub {{reReplaceAll
+            "^(.* .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk
+            yourself.
           condition: zfs_disk_drops > 0
           description: A bad cable, weak power or a dying disk will drop it again.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskDropped",alert_id=%q})`
@@ -4125,7 +4125,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `sudo dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range
@@ -4173,7 +4173,7 @@ spec:
           severity: warning
       - alert: ZfsResilverStalled
         annotations:
-          action: 'Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool
+          action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool
             iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
           condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
           description: Until the resilver has finished, {{$labels.pool}} can lose fewer
@@ -4216,8 +4216,9 @@ spec:
           severity: warning
       - alert: ZfsPoolCapacity
         annotations:
-          action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool}}`.'
+          action: |-
+            {{$set:=$labels.pool}}{{$holder:=""}}{{with
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. See what all up to one would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
           description: |-
             ZFS slows down above 90 %, and writes fail when the pool is full.{{range
@@ -4230,7 +4231,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolCapacity
           summary: |-
             {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}{{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}, or add disks
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted>=900
         labels:
@@ -4239,8 +4240,9 @@ spec:
           severity: warning
       - alert: ZfsPoolFull
         annotations:
-          action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool}}`.'
+          action: |-
+            {{$set:=$labels.pool}}{{$holder:=""}}{{with
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. See what all up to one would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
           description: |-
             The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".{{range
@@ -4253,7 +4255,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolFull
           summary: |-
             {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if
-            eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}{{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}} now
+            eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolFull"}and gjallarhorn:alert:lasted>=300
         labels:

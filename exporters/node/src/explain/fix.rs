@@ -59,8 +59,19 @@ pub(super) fn commands(cause: &Cause) -> String {
                 "sudo sed -i.bak '{line}s/^/#/' /etc/fstab && sudo systemctl daemon-reload && sudo swapoff -a"
             )
         }
-        Restorer::GptAuto => format!("sudo swapoff -a && sudo systemctl mask '{unit}'"),
-        Restorer::SwapUnit => format!("sudo systemctl disable --now '{unit}'"),
+        // `disable` removes only the links in /etc, and `mask` refuses a unit whose file is there.
+        Restorer::SwapUnit if cause.file.starts_with("/etc/") => {
+            format!("sudo systemctl disable --now '{unit}'")
+        }
+        Restorer::SwapUnit | Restorer::GptAuto => {
+            format!("sudo swapoff -a && sudo systemctl mask '{unit}'")
+        }
+        // A link that a package brings stays after `disable`.
+        Restorer::ZramConfig | Restorer::ZramTools | Restorer::Swapspace
+            if !cause.file.starts_with("/etc/") =>
+        {
+            format!("sudo systemctl mask --now '{unit}' && sudo swapoff -a")
+        }
         Restorer::ZramConfig | Restorer::ZramTools | Restorer::Swapspace | Restorer::Service => {
             let service = if cause.file.starts_with("/etc/rc") {
                 unit.get(3..).unwrap_or(unit)
@@ -85,15 +96,32 @@ mod tests {
     use super::*;
     use crate::swap_causes::Activates;
 
+    fn ends(by: Restorer, file: &str) -> String {
+        commands(&Cause {
+            by,
+            activates: Activates::Anything,
+            file: file.into(),
+        })
+    }
+
+    #[test]
+    fn a_unit_that_a_package_has_enabled_is_masked() {
+        for (by, link) in [
+            (Restorer::SwapUnit, "swap.target.wants/swapfile.swap"),
+            (
+                Restorer::ZramConfig,
+                "swap.target.wants/zram-config.service",
+            ),
+        ] {
+            let package = ends(by, &format!("/usr/lib/systemd/system/{link}"));
+            assert!(package.contains("systemctl mask"), "{package}");
+            let own = ends(by, &format!("/etc/systemd/system/{link}"));
+            assert!(own.contains("systemctl disable"), "{own}");
+        }
+    }
+
     #[test]
     fn a_start_script_is_disabled_with_the_name_of_its_service() {
-        let ends = |by, file: &str| {
-            commands(&Cause {
-                by,
-                activates: Activates::Anything,
-                file: file.into(),
-            })
-        };
         let script = ends(Restorer::ZramTools, "/etc/rc2.d/S01zramswap");
         assert!(script.contains("disable --now 'zramswap'"), "{script}");
         let unit = ends(Restorer::Service, "/etc/systemd/system/Swap.service");

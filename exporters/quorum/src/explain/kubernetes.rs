@@ -17,7 +17,7 @@ pub(super) fn section(assessment: &Assessment, out: &mut String) {
     for machine in &status.machines {
         let _ = writeln!(out, "  {}", row(machine));
         if assessment.has_expired(machine) {
-            out.push_str("      server.crt has expired: `sudo microk8s refresh-certs -e server.crt` there, which does not stop the datastore\n");
+            out.push_str("      server.crt has expired: `sudo /snap/bin/microk8s refresh-certs -e server.crt` there, which does not stop the datastore\n");
         }
         for note in notes(machine, &status.machines) {
             let _ = writeln!(out, "      {note}");

@@ -204,7 +204,7 @@ impl<'a> Case<'a> {
                 Some(if self.boots() {
                     format!("zpool set path={path} {pool} {guid} && zpool online {pool} {guid}")
                 } else {
-                    format!("zpool export {pool} && zpool import -d /dev/disk/by-id {pool}")
+                    format!("zpool export {pool} && zpool import -l -d /dev/disk/by-id {pool}")
                 })
             });
         let first = if self.boots() {

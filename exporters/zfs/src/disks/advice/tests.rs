@@ -183,7 +183,7 @@ fn the_step_depends_on_where_the_disk_is() {
             "/dev/sdh3",
             VdevState::CantOpen,
             false,
-            "`zpool export tank && zpool import -d /dev/disk/by-id tank`.",
+            "`zpool export tank && zpool import -l -d /dev/disk/by-id tank`.",
         ),
         (
             "/dev/sda3",
