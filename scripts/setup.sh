@@ -7,6 +7,7 @@
 #   build   compile and link: a C compiler (SQLite and ring are C inside)
 #   lists   apt's lists, so that Prometheus and Alertmanager can be unpacked into the cache; they are never installed
 #   house   Python, which makes the recorded machines of `make run INCIDENT=1`
+#   browser Chromium, and the fonts of a phone
 #   peers   the lists, and what the tests with real programs need, such as rsync and borg
 #   guest   a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
@@ -32,6 +33,10 @@ needs() {
     prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' 'strace strace' 'nft nftables' 'dpkg-scanpackages dpkg-dev' ;;
     build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' '/usr/share/zoneinfo/UTC tzdata' ;;
     house) echo 'python3 python3' ;;
+    browser)
+      printf '%s\n' 'chromium chromium' '/usr/share/doc/fonts-roboto-unhinted fonts-roboto-unhinted' \
+        '/usr/share/doc/fonts-dejavu-core fonts-dejavu-core' '/usr/share/doc/fonts-noto-color-emoji fonts-noto-color-emoji'
+      ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \
         'rsync rsync' 'borg borgbackup'
