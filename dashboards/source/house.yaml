@@ -229,8 +229,10 @@ rows:
         steps: [blue]
         ask:
           - expr: >-
-              floor((min(certmanager_certificate_expiration_timestamp_seconds > 0 or house_certificate_expiry_timestamp_seconds) - time()) / 86400)
-            gaps: "@silent(certmanager_certificate_expiration_timestamp_seconds) or @gaps(house; websites)"
+              floor((
+                min(@scraped(certmanager_certificate_expiration_timestamp_seconds > 0) or @scraped(house_certificate_expiry_timestamp_seconds))
+                - time()
+              ) / 86400)
 
   - row: Internet and power
     panels:

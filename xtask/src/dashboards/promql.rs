@@ -128,7 +128,7 @@ fn has_outside(text: &str, word: &str) -> bool {
 }
 
 /// Where one of the words begins, outside strings and brackets. No string here has a quote in it.
-fn places(text: &str, words: &[&str]) -> Vec<usize> {
+pub(super) fn places(text: &str, words: &[&str]) -> Vec<usize> {
     let mut found = Vec::new();
     let mut depth = 0_usize;
     let mut is_string = false;

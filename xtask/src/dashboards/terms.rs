@@ -107,11 +107,13 @@ fn matchers<'a>(labels: impl Iterator<Item = &'a str>) -> String {
         .join(",")
 }
 
-/// What is in the brackets at the start of a text, if there are any, and what follows. Arguments
-/// have no round brackets.
+/// What is in the brackets at the start of a text, if there are any, and what follows.
 fn arguments(text: &str) -> Option<(&str, &str)> {
-    text.strip_prefix('(')
-        .map_or(Some(("", text)), |inside| inside.split_once(')'))
+    if !text.starts_with('(') {
+        return Some(("", text));
+    }
+    let end = *promql::places(text, &[")"]).first()?;
+    Some((&text[1..end], &text[end + 1..]))
 }
 
 #[cfg(test)]
@@ -143,6 +145,15 @@ mod tests {
         assert_eq!(
             expand("@one(x; y)\n or 2 * @two(z) or @two(y)", 0)?,
             "a{b=\"x\",c=\"y\"} or 2 * (a{b=\"z\",c=\"\"} > 0) or d"
+        );
+        Ok(())
+    }
+
+    #[test]
+    fn an_argument_may_have_brackets() -> Result<()> {
+        assert_eq!(
+            expand("count(@one(f(g(x)); y)) or z", 0)?,
+            "count(a{b=\"f(g(x))\",c=\"y\"}) or z"
         );
         Ok(())
     }
