@@ -2,7 +2,7 @@
 # run.sh: run exporter, Prometheus, Alertmanager and router in the foreground. Nothing is installed; all files are in .state/run.
 # Ctrl-C stops everything.
 #
-# HOUSE=1 shows a recorded house instead of this machine: a server with two pools and their backups, and three Raspberry Pis with a
+# HOUSE=1 shows a recorded house instead of this machine: a server with two pools and their backups, and five Raspberry Pis with a
 # quorum. INCIDENT=1 also replays two minutes in that house: a disk is lost, a spare replaces it, the disk returns. To send real
 # notifications to Discord or by mail, set the variables in scripts/run/chain.sh.
 # shellcheck source=scripts/lib.sh
@@ -32,7 +32,7 @@ if [ -n "${INCIDENT:-}${HOUSE:-}" ]; then
   prepare yes
   house
   chain pi-1 2s 1s 5s 10s 0s 2s
-  greet "A recorded house: the server odin with its pools and backups, and a cluster of three Raspberry Pis."
+  greet "A recorded house: the server odin with its pools and backups, and a cluster of five Raspberry Pis."
   [ -z "${INCIDENT:-}" ] || run_incident
 else
   scripts/setup.sh build lists

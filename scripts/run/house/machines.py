@@ -1,31 +1,31 @@
-#!/usr/bin/env python3
-"""The root folders of the machines of `make run INCIDENT=1`, made from the recordings of the tests.
+#!/usr/bin/env -S python3 -B
+"""The root folders of the machines of `make run HOUSE=1`, made from the recordings of the tests.
 
-machines.py create FOLDER       make a folder for each machine
-machines.py pool FOLDER STATE   show a recorded state of the pool tank on odin, dated now
-machines.py run FOLDER URL...   keep the counters of the kernels growing, and write to the etcd at these URLs
+machines.py create FOLDER          make a folder for each machine
+machines.py pool FOLDER STATE      show a recorded state of the pool tank on odin, dated now
+machines.py power FOLDER PI        give a Raspberry Pi 5 a weak power supply
+machines.py disk FOLDER HOST USED  fill the system disk of a machine to USED percent
+machines.py run FOLDER URL...      keep the counters of the kernels growing, and write to the etcd at these URLs
 """
 
 import contextlib
+import itertools
 import math
 import os
-import re
 import shutil
-import struct
 import subprocess
 import sys
 import time
 import urllib.request
 from dataclasses import dataclass
-from datetime import datetime, timedelta
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-CHECKOUT = HERE.parents[2]
-POOLS = CHECKOUT / "common/zfs/fixtures/2.3.9"
+import disks
+import pools
+from files import CHECKOUT, DAY, GB, HERE, boot_time, write, write_lines, write_space
+
 PIS = CHECKOUT / "exporters/pi/fixtures"
 NODE = CHECKOUT / "exporters/node/fixtures/microk8s-clean"
-DAY = 86400
 
 
 @dataclass(frozen=True)
@@ -36,90 +36,25 @@ class Machine:
     tree: Path
     card: str
     disk: str
+    disk_gigabytes: int
+    disk_used: float
     cpus: int
     memory_gibibytes: int
+    memory_used: float
     days_up: int
     busy: float
+    celsius: int
 
 
-ODIN = Machine("odin", HERE / "odin.tree", "eno1", "nvme0n1", 16, 64, 41, 0.12)
+ODIN = Machine("odin", HERE / "odin.tree", "eno1", "nvme0n1", 480, 0.32, 16, 64, 0.58, 41, 0.12, 44)
 MACHINES = [
     ODIN,
-    Machine("pi-1", PIS / "pi5.tree", "eth0", "nvme0n1", 4, 8, 12, 0.31),
-    Machine("pi-2", PIS / "pi5.tree", "eth0", "nvme0n1", 4, 8, 11, 0.22),
-    Machine("pi-3", PIS / "pi4.tree", "eth0", "mmcblk0", 4, 8, 26, 0.17),
+    Machine("pi-1", PIS / "pi5.tree", "eth0", "nvme0n1", 250, 0.41, 4, 8, 0.47, 12, 0.31, 54),
+    Machine("pi-2", PIS / "pi5.tree", "eth0", "nvme0n1", 250, 0.38, 4, 8, 0.52, 11, 0.22, 57),
+    Machine("pi-3", PIS / "pi5.tree", "eth0", "nvme0n1", 500, 0.27, 4, 8, 0.39, 26, 0.17, 51),
+    Machine("pi-4", PIS / "pi4.tree", "eth0", "mmcblk0", 64, 0.52, 4, 8, 0.63, 33, 0.35, 61),
+    Machine("pi-5", PIS / "pi4.tree", "eth0", "mmcblk0", 128, 0.19, 4, 8, 0.21, 5, 0.06, 46),
 ]
-
-
-def write(path: Path, content: str | bytes) -> None:
-    """Replaces a file at once, because an exporter may be reading it."""
-    path.parent.mkdir(parents=True, exist_ok=True)
-    new = path.with_name(f".{path.name}.new")
-    new.write_bytes(content.encode() if isinstance(content, str) else content)
-    new.replace(path)
-
-
-def boot_time(root: Path) -> int:
-    return int((root / "proc/stat").read_text().split("btime ")[1].split()[0])
-
-
-def recording_time(recording: Path) -> int:
-    return boot_time(recording) + math.ceil(float((recording / "proc/uptime").read_text().split()[0]))
-
-
-def with_later_times(reply: bytes, recorded: int, seconds: int) -> bytes:
-    """A reply of /dev/zfs in which each time of the month before `recorded` is later by `seconds`.
-
-    The reply is a line of text and a packed nvlist. Its numbers have 64 bits, and begin at multiples of four bytes.
-    """
-    changed = bytearray(reply)
-    for offset in range(reply.index(b"\n") + 1, len(reply) - 7, 4):
-        (number,) = struct.unpack_from("<Q", reply, offset)
-        if recorded - 30 * DAY <= number <= recorded + 60:
-            struct.pack_into("<Q", changed, offset, number + seconds)
-    return bytes(changed)
-
-
-def with_later_names(text: bytes, seconds: int) -> bytes:
-    """The same for the times in the names of sanoid's snapshots."""
-    form = "%Y-%m-%d_%H:%M:%S"
-
-    def later(found: re.Match[bytes]) -> bytes:
-        return (datetime.strptime(found[0].decode(), form) + timedelta(seconds=seconds)).strftime(form).encode()
-
-    return re.sub(rb"\d{4}-\d\d-\d\d_\d\d:\d\d:\d\d", later, text)
-
-
-def copy_recording(name: str, root: Path, wanted: str) -> None:
-    """Copies the files of a recording whose paths match `wanted`, as if it had been made now."""
-    recording = POOLS / name
-    recorded = recording_time(recording)
-    seconds = int(time.time()) - recorded
-    for file in sorted(recording.rglob("*")):
-        path = file.relative_to(recording).as_posix()
-        if not file.is_file() or not re.match(wanted, path):
-            continue
-        content = file.read_bytes()
-        # The recorded snapshots were made with a clock that was set back. Only a dataset that is older can have them as its copy.
-        if path.endswith(".objset_stats") and "@" not in path:
-            content = with_later_times(content, recorded, seconds - 365 * DAY)
-        elif path.endswith("_stats"):
-            content = with_later_times(content, recorded, seconds)
-        write(root / with_later_names(path.encode(), seconds).decode(), with_later_names(content, seconds))
-
-
-def show_pool(folder: Path, state: str) -> None:
-    if not (POOLS / state).is_dir():
-        sys.exit(f"{POOLS} has no recording {state}.")
-    copy_recording(state, folder / ODIN.name, r"dev/|proc/spl/|sys/")
-
-
-def create_pools(folder: Path) -> None:
-    root = folder / ODIN.name
-    copy_recording("io", root, r"proc/spl/kstat/zfs/\w+$")
-    # The datasets of tank, and the pool usb with their copy.
-    copy_recording("snapshots", root, r"dev/zfs/|proc/spl/kstat/zfs/usb/")
-    show_pool(folder, "healthy")
 
 
 def create(folder: Path, machine: Machine, number: int) -> None:
@@ -129,9 +64,9 @@ def create(folder: Path, machine: Machine, number: int) -> None:
         # With the files of MicroK8s in /var, the quorum role would look for dqlite.
         shutil.copytree(NODE, root, symlinks=True, ignore=shutil.ignore_patterns("var"), dirs_exist_ok=True)
         write(root / "proc/sys/kernel/arch", "aarch64\n")
-    # The role host measures a file system with a system call, so each machine shows a real one. The user's disk may be full.
-    (root / "rootfs").symlink_to("/dev/shm")
-    device = (root / "rootfs").stat().st_dev
+    write_space(root, machine.disk_gigabytes * GB, machine.disk_used)
+    # The role host measures a file system only if it is on the device that mountinfo names.
+    device = root.stat().st_dev
     partition = f"/dev/{machine.disk}p2"
     files = {
         "proc/1/mountinfo": f"22 1 {os.major(device)}:{os.minor(device)} / / rw,relatime - ext4 {partition} rw",
@@ -145,8 +80,7 @@ def create(folder: Path, machine: Machine, number: int) -> None:
         f"sys/class/net/{machine.card}/speed": "1000",
         f"sys/block/{machine.disk}/device/model": "invented",
     }
-    for path, line in files.items():
-        write(root / path, line + "\n")
+    write_lines(root, files)
     write_counters(root, machine, int(time.time()) - machine.days_up * DAY)
 
 
@@ -167,13 +101,28 @@ def write_counters(root: Path, machine: Machine, booted: int) -> None:
         "proc/uptime": f"{up:.2f} {idle / 100:.2f}",
         "proc/stat": f"cpu  {used * 0.7:.0f} 0 {used * 0.25:.0f} {idle:.0f} {used * 0.05:.0f} 0 0 0 0 0\nbtime {booted}",
         "proc/loadavg": f"{busy * machine.cpus:.2f} " * 3 + "1/300 4242",
-        "proc/meminfo": f"MemTotal: {memory} kB\nMemAvailable: {memory * (0.7 - busy / 2):.0f} kB",
+        "proc/meminfo": f"MemTotal: {memory} kB\nMemAvailable: {memory * (1 - machine.memory_used - busy / 10):.0f} kB",
         f"sys/block/{machine.disk}/stat": disk,
         f"sys/class/net/{machine.card}/statistics/rx_bytes": f"{used * 40000:.0f}",
         f"sys/class/net/{machine.card}/statistics/tx_bytes": f"{used * 25000:.0f}",
     }
-    for path, text in files.items():
-        write(root / path, text + "\n")
+    write_lines(root, files)
+    write_temperature(root, machine.celsius + 3 * math.cos(phase))
+
+
+def write_temperature(root: Path, celsius: float) -> None:
+    """Changes the sensors of the processor that the recording has."""
+    zone = "sys/devices/virtual/thermal/thermal_zone0"
+    sensors = [f"{zone}/temp", f"{zone}/hwmon0/temp1_input", "sys/devices/platform/coretemp.0/hwmon/hwmon0/temp1_input"]
+    files = dict.fromkeys(sensors, f"{celsius * 1000:.0f}") | {"dev/vcio/measure_temp": f"temp={celsius:.1f}'C"}
+    write_lines(root, {path: text for path, text in files.items() if (root / path).exists()})
+
+
+def weaken_power(root: Path) -> None:
+    """What the firmware and the kernel say in the recording pi5-undervolt.tree."""
+    write(root / "dev/vcio/get_throttled", "throttled=0x50005\n")
+    for alarm in (root / "sys/devices").rglob("in0_lcrit_alarm"):
+        write(alarm, "1\n")
 
 
 def renew_lease(members: list[str]) -> None:
@@ -186,10 +135,12 @@ def renew_lease(members: list[str]) -> None:
 
 
 def run(folder: Path, members: list[str]) -> None:
-    while True:
+    for second in itertools.count():
         for machine in MACHINES:
             root = folder / machine.name
             write_counters(root, machine, boot_time(root))
+        if second % 600 == 0:
+            disks.write_smart(folder / ODIN.name)
         renew_lease(members)
         time.sleep(1)
 
@@ -199,9 +150,14 @@ def main() -> None:
         case ["create", folder]:
             for number, machine in enumerate(MACHINES, 1):
                 create(Path(folder), machine, number)
-            create_pools(Path(folder))
+            pools.create(Path(folder) / ODIN.name)
         case ["pool", folder, state]:
-            show_pool(Path(folder), state)
+            pools.show(Path(folder) / ODIN.name, state)
+        case ["power", folder, pi]:
+            weaken_power(Path(folder) / pi)
+        case ["disk", folder, host, used]:
+            (machine,) = (machine for machine in MACHINES if machine.name == host)
+            write_space(Path(folder) / host, machine.disk_gigabytes * GB, float(used) / 100)
         case ["run", folder, *members]:
             run(Path(folder), members)
         case _:

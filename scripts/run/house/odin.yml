@@ -1,12 +1,18 @@
-# Configuration of the exporter on odin.
+# Configuration of the exporter on odin. scripts/run/backups.sh makes the backups.
 backup:
   targets:
     usb-disk:
       zfs: {dataset: usb/data, replica-of: tank/data, recursive: true}
       every: 24h
+    documents:
+      restic: {repository: /srv/restic, password-file: '@STATE@/restic-password'}
+      every: 24h
+    databases:
+      files: {newest-in: /srv/dumps}
+      every: 6h
     photos:
       runs: {}
-      every: 24h
+      every: 7d
   coverage:
     # What an interrupted `zfs receive` has left in the recording.
     scratch: [usb/partial]

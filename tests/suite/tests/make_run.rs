@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::env::consts::ARCH;
+use std::fs;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
@@ -16,8 +17,22 @@ use tempfile::TempDir;
 /// The script itself waits for two minutes for a green wall.
 const STEP: Duration = Duration::from_secs(240);
 const DAY: i64 = 86400;
-const TILES: [&str; 10] = [
-    "coverage", "home", "odin", "photos", "pi-1", "pi-2", "pi-3", "tank", "usb", "usb-disk",
+const HOSTS: [&str; 6] = ["odin", "pi-1", "pi-2", "pi-3", "pi-4", "pi-5"];
+const TILES: [&str; 14] = [
+    "coverage",
+    "databases",
+    "documents",
+    "home",
+    "odin",
+    "photos",
+    "pi-1",
+    "pi-2",
+    "pi-3",
+    "pi-4",
+    "pi-5",
+    "tank",
+    "usb",
+    "usb-disk",
 ];
 
 /// A copy of `make run`, on loopback addresses of its own.
@@ -30,7 +45,12 @@ struct Run {
 impl Run {
     /// `variable` is `HOUSE` or `INCIDENT`.
     fn start(variable: &str) -> Result<Run> {
-        for package in ["prometheus", "prometheus-alertmanager", "etcd-server"] {
+        for package in [
+            "prometheus",
+            "prometheus-alertmanager",
+            "etcd-server",
+            "restic",
+        ] {
             Package::unpack(package)?;
         }
         let folder = temporary()?;
@@ -101,17 +121,29 @@ impl Run {
 }
 
 #[test]
-#[ignore = "needs Prometheus, Alertmanager and etcd"]
+#[ignore = "needs Prometheus, Alertmanager, etcd and restic"]
 fn the_whole_house_is_green_and_ends_with_the_script() -> Result<()> {
     let mut run = Run::start("HOUSE")?;
     run.assert_all_is_green()?;
-    let pis = ["pi-1", "pi-2", "pi-3"];
-    assert_eq!(run.labels("quorum_voters_online==3", "instance")?, pis);
-    assert_eq!(run.labels("node_conformity_info", "hostname")?, pis);
-    for family in ["host_load", "host_filesystem_avail_bytes"] {
-        let hosts = run.labels(family, "instance")?;
-        assert_eq!(hosts, ["odin", "pi-1", "pi-2", "pi-3"], "{family}");
-    }
+    assert_eq!(
+        run.labels("quorum_voters_online==3", "instance")?,
+        HOSTS[1..4]
+    );
+    assert_eq!(run.labels("node_conformity_info", "hostname")?, HOSTS[1..]);
+    assert_eq!(run.labels("host_load", "instance")?, HOSTS);
+    // Each host has a disk of its own, and not that of the machine that runs the test.
+    let used = "round(100-100*host_filesystem_avail_bytes/host_filesystem_size_bytes)";
+    let used = run.labels(&format!("count_values(%22used%22,{used})"), "used")?;
+    assert_eq!(used, ["19", "27", "32", "38", "41", "52"]);
+    let read_back = run.labels(
+        "max(backup_read_back_timestamp_seconds%3E0)by(target)",
+        "target",
+    )?;
+    assert_eq!(read_back, ["databases", "documents", "photos", "usb-disk"]);
+    assert_eq!(
+        run.labels("smart_disk_info", "serial")?,
+        run.labels("zfs_disk_info", "serial")?
+    );
     // `setup` switches on the rules about hosts, which are not among the essential ones.
     assert!(run.page(19090, "/api/v1/rules")?.contains("HostMemoryLow"));
 
@@ -124,11 +156,12 @@ fn the_whole_house_is_green_and_ends_with_the_script() -> Result<()> {
 }
 
 #[test]
-#[ignore = "needs Prometheus, Alertmanager and etcd"]
+#[ignore = "needs Prometheus, Alertmanager, etcd and restic"]
 fn the_incident_is_one_warning_between_two_green_walls() -> Result<()> {
     let mut run = Run::start("INCIDENT")?;
     run.assert_all_is_green()?;
     run.script.wait_for_line("the spare is resilvering", STEP)?;
+    assert!(run.page(19193, "/preview")?.contains("bay 4, serial …C2MH"));
     let others: Vec<_> = TILES.into_iter().filter(|tile| *tile != "tank").collect();
     assert_eq!(run.green_tiles_at("warning")?, others);
     run.script.wait_for_line("all is green again", STEP)?;
@@ -162,9 +195,11 @@ fn dates_of_odin(days: i64, state: &str) -> Result<BTreeMap<String, i64>> {
     };
     run(machines("create"))?;
     run(machines("pool").arg(state))?;
+    let config = fs::read_to_string(house.join("odin.yml"))?
+        .replace("@STATE@", &folder.path().to_string_lossy());
+    fs::write(folder.path().join("odin.yml"), config)?;
     let page = run(Program::new("exporter", program("gjallarhorn-exporter")?)
-        .args(["once", "--role=zfs", "--role=backup", "--config"])
-        .arg(house.join("odin.yml"))
+        .args(["once", "--role=zfs", "--role=backup", "--config=odin.yml"])
         .args(["--root=odin", "--state-dir=state"])
         .within(folder.path()))?;
     let date = |line: &str| {
@@ -184,14 +219,12 @@ fn dates_of_odin(days: i64, state: &str) -> Result<BTreeMap<String, i64>> {
 #[test]
 #[ignore = "needs libfaketime and Python"]
 fn the_recordings_are_as_old_on_any_date() -> Result<()> {
-    for (state, scan) in [("healthy", "scrub"), ("healed", "resilver")] {
+    for (state, scan, day) in [("healthy", "scrub", -9), ("healed", "resilver", 0)] {
         let today = dates_of_odin(0, state)?;
-        for series in [
-            &format!("zfs_pool_last_{scan}_completed_timestamp_seconds{{pool=\"tank\"}}"),
-            "backup_last_success_timestamp_seconds{target=\"usb-disk\",item=\"\"}",
-        ] {
-            assert_eq!(today.get(series), Some(&0), "{series} in {today:#?}");
-        }
+        let scan = format!("zfs_pool_last_{scan}_completed_timestamp_seconds{{pool=\"tank\"}}");
+        let replica = "backup_last_success_timestamp_seconds{target=\"usb-disk\",item=\"\"}";
+        assert_eq!(today.get(&scan), Some(&day), "{today:#?}");
+        assert_eq!(today.get(replica), Some(&0), "{today:#?}");
         for days in [-400, 2000] {
             assert_eq!(dates_of_odin(days, state)?, today, "in {days} days");
         }
