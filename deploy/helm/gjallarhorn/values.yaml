@@ -79,7 +79,8 @@ backup:
     limits: {memory: 128Mi}
   # A CronJob in Velero's namespace that verifies its repositories with kopia: docs/backup/read-back.md in the sources.
   veleroVerify:
-    # Turns it on: the Secret with Velero's credentials for S3, such as [cloud-credentials]. Then those that single locations name.
+    # Turns it on: the Secret with Velero's credentials for S3, such as [cloud-credentials]. Then those that single locations name,
+    # also in `caCertRef`.
     secrets: []
     namespace: velero
     # In UTC.
@@ -89,6 +90,7 @@ backup:
     image: kopia/kopia:0.23.1
     kubectlImage: alpine/kubectl:1.33.4
     nodeSelector: {}
+    # With this request, the limit of memory is 1Gi. It includes kopia's cache.
     resources:
       requests: {cpu: 100m, memory: 256Mi}
 

@@ -7,6 +7,7 @@ address=10.90.0.1:9000
 
 export MINIO_ROOT_USER=velero MINIO_ROOT_PASSWORD=velero-secret MINIO_UPDATE=off MINIO_BROWSER=off
 setsid "$minio" server --address $address /var/lib/minio >"$folder/minio.log" 2>&1 </dev/null &
+echo $! >"$folder/minio.pid"
 export MC_HOST_minio=http://$MINIO_ROOT_USER:$MINIO_ROOT_PASSWORD@$address
 until "$mc" --config-dir "$folder/mc" mb minio/velero; do sleep 1; done
 

@@ -1,101 +1,232 @@
 #!/bin/sh
-# velero-verify.sh PERCENT SECRET: verify each of Velero's repositories with kopia, read-only, and note the result on its BackupRepository.
-# It succeeds if it could note all results. SECRET has the credentials of the locations that name none.
+# velero-verify.sh PERCENT SECRET [SECONDS]: verify each of Velero's repositories with kopia, read-only, and note the result on its
+# BackupRepository. It succeeds if it could note all results. SECRET has the credentials of the locations that name none. All
+# repositories share SECONDS, by default 19 hours.
+#
+# Damage is what fails twice at the same data, while the store answers after each failure. kopia's words do not decide that.
 set -eu
-percent=$1 default_secret=$2
+percent=$1 default_secret=$2 end=$(($(date +%s) + ${3:-68400}))
 secrets=/etc/gjallarhorn/secrets
 export KOPIA_CHECK_FOR_UPDATES=false KOPIA_PERSIST_CREDENTIALS_ON_CONNECT=false KOPIA_USE_KEYRING=false
 export KOPIA_CONFIG_PATH="$HOME/kopia/config" KOPIA_CACHE_DIRECTORY="$HOME/kopia/cache" KOPIA_LOG_DIR="$HOME/kopia/logs"
-# What kopia says about stored data. Any other error may be one of the network.
-damage='missing blob|BLOB not found|(content|object) not found|invalid checksum|decrypt|authentication failed|invalid blob offset or length'
-damage="$damage|requested snapshot IDs|repository not initialized|invalid repository password|invalid format blob"
+cd "$HOME"
 
-# The snapshots that Velero would restore. Without their ids, kopia would not miss one that is gone.
-snapshots() {
-  id='{.spec.backupStorageLocation} {.status.phase} {.status.snapshotID}{"\n"}{end}'
+now() { date -u +%FT%TZ; }
+
+# Prints a line with these fields for each object of a kind. No verdict may rest on a list that is missing.
+list() { # KIND FIELDS
+  kubectl get "$1.velero.io" -o "jsonpath={range .items[*]}$2{\"\\n\"}{end}" || exit
+}
+
+# Writes `NAMESPACE LOCATION BYTES SNAPSHOT` for each volume that Velero would restore. Without the id, kopia would not miss a snapshot.
+list_volumes() {
+  list backups '{.metadata.uid}|{.metadata.name}|{.status.phase}|{.status.expiration}' >all-backups
+  fields='{.spec.backupStorageLocation}|{.status.progress.totalBytes}|{.status.snapshotID}|{.status.phase}'
+  fields="$fields|{.metadata.labels.velero\\.io/backup-uid}|{.metadata.labels.velero\\.io/backup-name}|{.metadata.ownerReferences[*].uid}"
   {
-    kubectl get podvolumebackups.velero.io -o "jsonpath={range .items[*]}{.spec.uploaderType} {.spec.pod.namespace} $id"
-    kubectl get datauploads.velero.io -o "jsonpath={range .items[*]}kopia {.spec.sourceNamespace} $id"
-  } >"$HOME/volumes"
-  awk -v of="kopia $namespace $location Completed " 'index($0, of) == 1 { print $5 }' "$HOME/volumes" | sort -u >"$HOME/snapshots"
+    list podvolumebackups "{.spec.uploaderType}|{.spec.pod.namespace}|$fields"
+    list datauploads "kopia|{.spec.sourceNamespace}|$fields"
+  } >all-volumes
+  # Velero removes the snapshots of a Backup first, and keeps its objects if a later step fails.
+  awk -F '|' -v now="$(now)" '
+    FILENAME == "all-backups" { if ($3 != "Deleting" && ($4 == "" || $4 > now)) kept[$1] = kept[$2] = 1; next }
+    $1 == "kopia" && $5 != "" && $6 == "Completed" && ($7 in kept || $8 in kept || $9 in kept) { printf "%s %s %.0f %s\n", $2, $3, $4, $5 }
+  ' all-backups all-volumes >volumes || exit
 }
 
 credential() {
   sed -n "/^\[\(profile \)\{0,1\}${profile:-default}\]/,/^\[/s/^ *$1 *= *//p" "$file" | tr -d "\r\"' " | head -n 1
 }
 
-# Sets the arguments and the credentials for the location, or else `error`.
+of_location() { # FIELDS
+  kubectl get backupstoragelocations.velero.io "$location" --ignore-not-found -o "jsonpath=$1" || exit
+}
+
+# Sets the address and the credentials of the location, or else `failure`. Fails if the location was removed.
 read_location() {
   fields='{.spec.provider}|{.spec.objectStorage.bucket}|{.spec.objectStorage.prefix}|{.spec.config.s3Url}|{.spec.config.region}'
   fields="$fields|{.spec.config.insecureSkipTLSVerify}|{.spec.config.profile}|{.spec.credential.name}|{.spec.credential.key}"
-  kubectl get backupstoragelocations.velero.io "$location" --ignore-not-found \
-    -o "jsonpath=$fields|{.spec.objectStorage.caCert}" >"$HOME/location"
-  echo >>"$HOME/location"
-  IFS='|' read -r provider bucket prefix url region insecure profile secret key ROOT_CA_PEM_BASE64 <"$HOME/location"
+  of_location "$fields|{.spec.objectStorage.caCertRef.name}|{.spec.objectStorage.caCertRef.key}|{.spec.objectStorage.caCert}" >location
+  [ -s location ] || return 1
+  echo >>location
+  IFS='|' read -r provider bucket prefix url region insecure profile secret key ca_secret ca_key ca <location
   secret=${secret:-$default_secret}
   file=$secrets/$secret/${key:-cloud}
   if [ "${provider#velero.io/}" != aws ]; then
-    error="the location $location is gone, or does not use S3"
+    failure="the location $location does not use S3"
   elif [ ! -r "$file" ]; then
-    error="the Secret $secret is not in backup.veleroVerify.secrets, or has no key ${key:-cloud}"
+    failure="the Secret $secret is not in backup.veleroVerify.secrets, or has no key ${key:-cloud}"
+  elif [ -n "$ca_secret" ] && [ ! -r "$secrets/$ca_secret/$ca_key" ]; then
+    failure="the Secret $ca_secret is not in backup.veleroVerify.secrets, or has no key $ca_key"
   else
     AWS_ACCESS_KEY_ID=$(credential aws_access_key_id) AWS_SECRET_ACCESS_KEY=$(credential aws_secret_access_key)
-    export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY ROOT_CA_PEM_BASE64
+    export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
     # Without keys, kopia would ask the metadata service of a cloud.
-    if [ -z "$AWS_ACCESS_KEY_ID" ] || [ -z "$AWS_SECRET_ACCESS_KEY" ]; then error="the Secret $secret has no access key"; fi
+    if [ -z "$AWS_ACCESS_KEY_ID" ] || [ -z "$AWS_SECRET_ACCESS_KEY" ]; then failure="the Secret $secret has no access key"; fi
   fi
 }
 
-# Reads so many percent of the files. Sets `error`, and `found` if that is damage.
-verify() {
-  share=$1 error='' found=''
-  snapshots
-  [ -s "$HOME/snapshots" ] || return 0
-  read_location
-  [ -z "$error" ] || return 0
-  endpoint=${url#*://}
+# Runs kopia within the time of this repository. A failure leaves its status in a file, which outlasts a pipe.
+run() {
+  left=$((turn_ends - $(date +%s)))
+  timeout -s KILL $((left > 0 ? left : 1)) kopia --disable-file-logging --disable-content-log --error-notifications never \
+    "$@" </dev/null 2>said && return
+  echo $? >status
+  return 1
+}
+
+# Runs `kopia repository VERB s3` for this repository, with an empty cache. What is in the cache would not be read again.
+at_store() { # VERB OPTION...
+  verb=$1 endpoint=${url#*://}
   endpoint=${endpoint%/}
-  set -- --bucket "$bucket" --prefix "$(echo "$prefix/kopia/$namespace/" | sed 's|//*|/|g; s|^/||')" --region "$region"
+  shift
   case $url in http://*) set -- "$@" --disable-tls ;; esac
   [ "$insecure" != true ] || set -- "$@" --disable-tls-verification
-  # What is in the cache would not be read again.
-  rm -rf "$HOME/kopia"
-  # shellcheck disable=SC2046 # one argument for each id
-  if ! {
-    kopia repository connect s3 --readonly --endpoint "${endpoint:-s3.amazonaws.com}" "$@" \
-      --content-cache-size-mb 50 --metadata-cache-size-mb 500 --disable-file-logging --disable-content-log &&
-      kopia snapshot verify --verify-files-percent "$share" --max-errors 1 --parallel 2 --file-parallelism 2 \
-        --disable-file-logging --disable-content-log $(cat "$HOME/snapshots")
-  } >"$HOME/said" 2>&1; then
-    # The rest of the output names files, so it stays in the log.
-    found=$(grep -oE "$damage" "$HOME/said" | head -n 1)
-    error="kopia has failed; read the log of the Job"
+  if [ -n "$ca_secret" ]; then
+    set -- "$@" --root-ca-pem-path "$secrets/$ca_secret/$ca_key"
+  elif [ -n "$ca" ]; then
+    set -- "$@" --root-ca-pem-base64 "$ca"
   fi
-  tail -n 5 "$HOME/said"
+  rm -rf kopia
+  run repository "$verb" s3 --endpoint "${endpoint:-s3.amazonaws.com}" --region "$region" --bucket "$bucket" \
+    --prefix "$(echo "$prefix/kopia/$namespace/" | sed 's|//*|/|g; s|^/||')" "$@"
 }
+
+# Only the options with `limit` are hard limits. The others spare all that is younger than ten minutes.
+connect() {
+  at_store connect --readonly --content-cache-size-mb 20 --content-cache-size-limit-mb 50 \
+    --metadata-cache-size-mb 100 --metadata-cache-size-limit-mb 150 "$@"
+}
+
+verify() { run snapshot verify --json --json-indent --max-errors 1 "$@" >result; }
+
+# Prints `ID PATH` for each file of each snapshot.
+files() {
+  while read -r snapshot; do
+    run list --recursive --show-object-id --no-error-summary "$snapshot" || break
+  done <snapshots | sed '/\/$/d; s|  *[^/]*/| |'
+}
+
+# Reads the files that have failed before, if a snapshot still has them. Other versions of a file may share its damaged part, so they
+# become suspects too. They then keep the alert when the first version has expired.
+read_suspects() {
+  files | awk -v ids=" $suspects " 'index(ids, " " $1 " ") && !seen[$0]++' >named
+  [ ! -e status ] || return 1
+  if [ -s named ]; then
+    files | awk '{ id = $1; sub(/^[^ ]* /, "") } FILENAME == "named" { path[$0]; print id; next } $0 in path { print id }' named - >versions
+    [ ! -e status ] || return 1
+    suspects=$(once <versions)
+    # shellcheck disable=SC2046,SC2086 # one argument for each id
+    verify --verify-files-percent 100 --parallel 1 --file-parallelism 1 $(printf -- '--file-id=%s ' $suspects) || return 1
+  fi
+  suspects=''
+}
+
+# The lines as words, each once. An annotation has room for about 7,000.
+once() { awk 'NF && !seen[$0]++ && ++count <= 1000 { printf "%s%s", (count > 1 ? " " : ""), $0 }'; }
+
+# One reading: the suspects, whether all blobs exist, and a sample of the files.
+reading() {
+  rm -f status
+  : >result
+  connect || return 1
+  if [ -n "$suspects" ]; then read_suspects || return 1; fi
+  # shellcheck disable=SC2046 # one argument for each id
+  verify --verify-files-percent "$share" --parallel 2 --file-parallelism 2 $(cat snapshots)
+}
+
+# Whether Velero has reached the location since now. It tries once a minute.
+velero_reaches_it() {
+  since=$(now)
+  for _ in $(seq 30); do
+    of_location '{.status.phase} {.status.lastValidationTime}' >validation
+    if awk -v since="$since" '{ fresh = $2 > since } END { exit !fresh }' validation; then
+      grep -q '^Available ' validation
+      return
+    fi
+    sleep 5
+  done
+  return 1
+}
+
+# Whether the store works, and accepts us.
+store_answers() {
+  [ "$(of_location '{.status.phase}')" != Unavailable ] || return 1
+  # This needs only the repository's first blob, and skips a damaged index. kopia refuses the option without the variable.
+  if (export KOPIA_UPGRADE_LOCK_ENABLED=1 && connect --permissive-cache-loading); then return 0; fi
+  # That blob may be what is lost. These two dry runs only read: the first passes if the store accepts the key, and the second if it
+  # has the blob. A proxy without a server answers "not found" too, but then Velero does not reach the location either.
+  set -- repair --dangerous-commands=enabled --dry-run --recover-format-block-prefixes none
+  at_store "$@" --recover-format no && ! at_store "$@" --recover-format auto && velero_reaches_it
+}
+
+# Sets `damage` and `failure`, or `read_back`. A third reading is for other data that fails in the second.
+judge() {
+  earlier=''
+  for attempt in 1 2 3; do
+    # Velero may be deleting a Backup, or compacting the index.
+    [ $attempt = 1 ] || sleep 30
+    list_volumes
+    awk -v of="$namespace $location " 'index($0, of) == 1 { print $4 }' volumes | sort -u >snapshots
+    if [ ! -s snapshots ]; then
+      damage='' suspects=''
+      return
+    fi
+    if reading; then
+      damage='' suspects='' read_back=$began
+      return
+    fi
+    grep -v '^{' said | tail -n 5
+    # Any other status is a crash, or the end of its time.
+    if [ "$(cat status)" != 1 ]; then
+      failure="kopia was ended: the store hangs, or backup.veleroVerify.percent is too high for one day"
+      return
+    fi
+    error=$(sed -n '/"errorStrings"/{n;p;}' result)
+    error=${error:-$(tail -n 1 said)}
+    ids=$(echo "$error" | grep -oE '[IZ]*[g-z]?[0-9a-f]{32,64}' | once)
+    # They are read again even if this run cannot tell. The next sample might pass them by.
+    suspects=$(echo "$ids $suspects" | tr ' ' '\n' | once)
+    if ! store_answers; then
+      failure="the store is away or refuses us; read the log of the Job"
+      return
+    fi
+    # Known damage needs no second reading. kopia's words name files, so they stay in the log.
+    if [ -n "$damage" ] || [ "${ids:-$error}" = "$earlier" ]; then
+      damage="the same data has failed in two readings, while the store answered"
+      return
+    fi
+    earlier=${ids:-$error}
+  done
+  failure="kopia has failed at other data in each reading; read the log of the Job"
+}
+
+# An argument of `kubectl annotate` that sets a note, or removes an empty one.
+note() { if [ -n "$2" ]; then echo "gjallarhorn/$1=$2"; else echo "gjallarhorn/$1-"; fi; }
 
 KOPIA_PASSWORD=$(cat "$secrets/velero-repo-credentials/repository-password")
 export KOPIA_PASSWORD
-fields='{.metadata.name}|{.spec.volumeNamespace}|{.spec.backupStorageLocation}|{.metadata.annotations.gjallarhorn/damage}'
-kubectl get backuprepositories.velero.io \
-  -o "jsonpath={range .items[?(@.spec.repositoryType==\"kopia\")]}$fields{\"\n\"}{end}" >"$HOME/repositories"
-while IFS='|' read -r name namespace location was_damaged <&3; do
+notes='{.metadata.annotations.gjallarhorn/read-back}|{.metadata.annotations.gjallarhorn/suspects}|{.metadata.annotations.gjallarhorn/damage}'
+list backuprepositories "{.spec.repositoryType}|{.metadata.name}|{.spec.volumeNamespace}|{.spec.backupStorageLocation}|$notes" >all-repositories
+list_volumes
+# The smallest come first, and leave their time to the larger ones.
+awk 'FILENAME == "volumes" { bytes[$1 " " $2] += $3; next } $1 == "kopia" { printf "%.0f|%s\n", bytes[$3 " " $4], $0 }' \
+  volumes 'FS=|' all-repositories | sort -n >repositories
+waiting=$(wc -l <repositories)
+while IFS='|' read -r _ _ name namespace location read_back suspects damage <&3; do
   echo "== $location/$namespace"
-  began=$(date -u +%FT%TZ)
-  # Another sample might pass the damage by.
-  if [ -n "$was_damaged" ]; then verify 100; else verify "$percent"; fi
-  # Velero may have deleted a Backup meanwhile, or compacted the index.
-  if [ -n "$found" ] && [ -z "$was_damaged" ]; then
-    sleep 30
-    verify 100
+  began=$(now) failure='' share=$percent
+  turn_ends=$(($(date +%s) + (end - $(date +%s)) / waiting))
+  waiting=$((waiting - 1))
+  # These notes of 0.4.0 name no file, and a sample might pass their damage by.
+  case $damage in 'kopia says'*checksum* | 'kopia says'*decrypt* | 'kopia says'*authentication* | 'kopia says'*offset*) share=100 ;; esac
+  if ! read_location; then
+    echo "$location/$namespace: its location was removed"
+    continue
   fi
-  if [ -n "$found" ]; then
-    set -- gjallarhorn/failure- gjallarhorn/read-back- "gjallarhorn/damage=kopia says \`$found\`"
-  elif [ -n "$error" ]; then
-    set -- "gjallarhorn/failure=$error"
-  else
-    set -- gjallarhorn/failure- gjallarhorn/damage- "gjallarhorn/read-back=$began"
-  fi
-  echo "$location/$namespace: ${found:-${error:-no damage}}"
-  kubectl annotate --overwrite backuprepositories.velero.io "$name" "$@"
-done 3<"$HOME/repositories"
+  [ -n "$failure" ] || judge
+  [ -z "$damage" ] || read_back=''
+  echo "$location/$namespace: ${failure:-${damage:-no damage}}"
+  kubectl annotate --overwrite backuprepositories.velero.io "$name" "$(note read-back "$read_back")" \
+    "$(note suspects "$suspects")" "$(note damage "$damage")" "$(note failure "$failure")"
+done 3<repositories

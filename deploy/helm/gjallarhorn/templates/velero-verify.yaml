@@ -16,7 +16,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {{- toYaml $metadata | nindent 2 }}
 rules:
-  - {apiGroups: [velero.io], resources: [backupstoragelocations, podvolumebackups, datauploads], verbs: [get, list]}
+  - {apiGroups: [velero.io], resources: [backups, backupstoragelocations, podvolumebackups, datauploads], verbs: [get, list]}
   - {apiGroups: [velero.io], resources: [backuprepositories], verbs: [get, list, patch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -72,17 +72,22 @@ spec:
               env:
                 - {name: HOME, value: /work}
                 - {name: TMPDIR, value: /work}
+                - {name: GOMEMLIMIT, value: 300MiB}
                 - {name: PATH, value: "/work:/usr/local/bin:/usr/bin:/bin"}
               securityContext: *closed
-              {{- with $values.resources }}
-              resources: {{- toYaml . | nindent 16 }}
+              {{- $resources := deepCopy ($values.resources | default dict) }}
+              {{- /* Values that ask for other memory have their own limit or none: ours could be below their request. */}}
+              {{- if eq (dig "requests" "memory" "256Mi" $resources | toString) "256Mi" }}
+              {{- $resources = merge $resources (dict "limits" (dict "memory" "1Gi")) }}
               {{- end }}
+              resources: {{- toYaml $resources | nindent 16 }}
               volumeMounts:
                 - {name: work, mountPath: /work}
                 - {name: script, mountPath: /script}
                 {{- include "gjallarhorn.secretMounts" $secrets | nindent 16 }}
           volumes:
-            - {name: work, emptyDir: {}}
+            # All that kopia reads passes through its cache, and would wear out an SD card.
+            - {name: work, emptyDir: {medium: Memory, sizeLimit: 512Mi}}
             - {name: script, configMap: {name: {{ $name }}}}
             {{- include "gjallarhorn.secretVolumes" $secrets | nindent 12 }}
 {{- end }}

@@ -6,6 +6,9 @@ use std::collections::BTreeSet;
 
 use super::*;
 
+mod sound;
+
+const RUNBOOK: &str = "rules/runbooks/BackupDamaged.md";
 const NAMESPACES: [&str; 3] = ["one", "two", "three"];
 const APP: &str = "---
 {apiVersion: v1, kind: Namespace, metadata: {name: NAME}}
@@ -48,40 +51,59 @@ impl Cluster {
         Ok(claims.collect())
     }
 
-    /// Runs commands in which `mc` knows the store, and `blob NAMESPACE PREFIX` names a blob.
+    /// With a claim in each of [`NAMESPACES`], and the Backup `monday` of them.
+    fn with_apps() -> Result<Self> {
+        let cluster = Self::start()?;
+        for namespace in NAMESPACES {
+            cluster.node.apply(&APP.replace("NAME", namespace))?;
+        }
+        cluster.shell(
+            "for namespace in one two three; do kubectl -n $namespace wait --for condition=Ready --timeout 5m pod/app; done
+             velero schedule create apps --schedule '0 2 29 2 *' --include-namespaces one,two,three
+             velero backup create monday --from-schedule apps --wait",
+        )?;
+        Ok(cluster)
+    }
+
+    /// Runs commands in MinIO's folder of the repositories. `mc` knows the store, `pack NAMESPACE`
+    /// names the file on the disk with the claim's data, and `flip FILE` changes one bit of it.
     fn in_store(&self, commands: &str) -> Result<String> {
         let mc = provide("conda.sh", &["which", "mc"])?;
         self.shell(&format!(
             r#"export MC_HOST_minio=http://velero:velero-secret@10.90.0.1:9000
                mc() {{ '{mc}' --config-dir "$work/mc" --quiet "$@"; }}
-               blob() {{ mc find minio/velero/kopia/$1 --name "$2*" --print '{{}}' | sort | sed -n 1p; }}
-               change() {{ mc cat "$1" | perl -0777 -pe 'substr($_, length() / 2, 1) ^= "a"' >"$work/changed"; mc cp "$work/changed" "$1"; }}
+               pack() {{ find "$1" -path '*/p*/part.1' -size +1500k | sort | sed -n 1p; }}
+               flip() {{ perl -0777 -i -pe 'substr($_, length() - 40, 1) ^= "\x01"' "$1"; }}
+               cd /var/lib/minio/velero/kopia
                {commands}"#
         ))
     }
 
+    /// Runs a section of the runbook for a namespace.
+    fn follow(&self, section: &str, namespace: &str) -> Result<String> {
+        let mut commands = documented(RUNBOOK, section)?;
+        for (placeholder, value) in [
+            ("NAMESPACE", namespace),
+            ("BACKUP", "monday"),
+            ("STORE", "minio/velero"),
+            ("LOCATION", "default"),
+            ("SCHEDULE", "apps"),
+        ] {
+            commands = commands.replace(placeholder, value);
+        }
+        self.in_store(&format!("cd \"$work\"\nexec 2>&1\n{commands}"))
+    }
+
     fn restores(&self, namespace: &str) -> Result<bool> {
-        let phase = self.shell(&format!(
-            "velero restore create {namespace} --from-backup monday --include-namespaces {namespace} \
-               --namespace-mappings {namespace}:{namespace}-copy --wait >&2
-             kubectl -n velero get restore {namespace} -o 'jsonpath={{.status.phase}}'"
-        ))?;
-        Ok(phase.ends_with("Completed"))
+        let said = self.follow("### Confirm it with a restore", namespace)?;
+        Ok(said.contains("status: Completed"))
     }
 }
 
 #[test]
 #[ignore = "needs root, a node of Kubernetes, Velero and kopia"]
 fn exactly_the_claims_of_damaged_repositories_are_named() -> Result<()> {
-    let cluster = Cluster::start()?;
-    for namespace in NAMESPACES {
-        cluster.node.apply(&APP.replace("NAME", namespace))?;
-    }
-    cluster.shell(
-        "for namespace in one two three; do kubectl -n $namespace wait --for condition=Ready --timeout 5m pod/app; done
-         velero schedule create apps --schedule '0 2 29 2 *' --include-namespaces one,two,three
-         velero backup create monday --from-schedule apps --wait",
-    )?;
+    let cluster = Cluster::with_apps()?;
     let never = "backup_data_read_back_timestamp_seconds{type=claim,data=three/data} 0";
     cluster.shows(&["data=three/data,state=covered", never, "state=off}"])?;
 
@@ -93,12 +115,11 @@ fn exactly_the_claims_of_damaged_repositories_are_named() -> Result<()> {
     cluster.shows(&["backup_damaged{target=t} 0", "state=done}"])?;
     assert!(!cluster.seen()?.contains(never));
 
-    beside_backups(&cluster)?;
     each_kind_of_damage(&cluster)?;
 
+    // MinIO's own checksum notices the bit, and it cuts its response short.
     cluster.in_store(
-        r#"mc find minio/velero/kopia/one --name 'p*' --larger 1MB --print '{}' | sed -n 1p | while read -r blob; do mc rm "$blob"; done
-           mc find minio/velero/kopia/two --name 'p*' --larger 1MB --print '{}' | sed -n 1p | while read -r blob; do change "$blob"; done"#,
+        r#"perl -0777 -i -pe 'substr($_, 1e6, 1) ^= "\x01"' "$(pack one)"; rm "$(pack two)""#,
     )?;
     let damaged = cluster.verify()?;
     assert_eq!(damaged, ["one", "two"].map(str::to_owned).into());
@@ -109,9 +130,11 @@ fn exactly_the_claims_of_damaged_repositories_are_named() -> Result<()> {
         "data=three/data,state=covered",
     ])?;
     println!("{}", cluster.seen()?);
-    // A small sample would miss the changed byte.
-    cluster.install_verification("cloud-credentials", 1)?;
-    assert_eq!(cluster.verify()?, damaged);
+    // A small sample would miss both.
+    cluster.install_verification("cloud-credentials", 5)?;
+    for _ in 0..10 {
+        assert_eq!(cluster.verify()?, damaged);
+    }
     for namespace in NAMESPACES {
         assert_eq!(cluster.restores(namespace)?, !damaged.contains(namespace));
     }
@@ -123,58 +146,76 @@ fn exactly_the_claims_of_damaged_repositories_are_named() -> Result<()> {
     cluster.install_verification("wrong", 100)?;
     assert_eq!(cluster.verify()?, damaged);
     cluster.shows(&["state=failed}", "data=three/data,state=covered"])?;
+    cluster.install_verification("cloud-credentials", 5)?;
+
+    for namespace in &damaged {
+        // `mc` fails, because it cannot read the damaged blob.
+        println!(
+            "{:?}",
+            cluster.follow("### Keep what can be read", namespace)
+        );
+        cluster.shell(&format!(
+            r#"test -s "$work/damaged-{namespace}/kopia.repository""#
+        ))?;
+        cluster.follow("### Start a new repository", namespace)?;
+        cluster.shell(
+            "while kubectl -n velero get jobs | grep ^verify- | grep -v Complete; do sleep 2; done",
+        )?;
+    }
+    cluster.shows(&[
+        "backup_damaged{target=t} 0",
+        "state=done}",
+        "data=one/data,state=covered",
+        "data=two/data,state=covered",
+    ])?;
+    a_newer_version_keeps_the_damage(&cluster)
+}
+
+/// A file that has grown shares its damaged part with the version that was found.
+fn a_newer_version_keeps_the_damage(cluster: &Cluster) -> Result<()> {
+    let only_three = BTreeSet::from(["three".to_owned()]);
+    let back_up = |name: &str, change: &str| {
+        cluster.shell(&format!(
+            "kubectl -n three exec app -- sh -c '{change}'
+             velero backup create {name} --from-schedule apps --wait"
+        ))
+    };
+    let delete = |names: &str| {
+        cluster.shell(&format!(
+            "names=$(velero backup get | grep -oE '^({names})\\b')
+             velero backup delete --confirm $names
+             while velero backup get | grep -E '^({names})\\b'; do sleep 2; done"
+        ))
+    };
+    back_up("large", "head -c 15000000 /dev/urandom >/data/log")?;
+    cluster.in_store(r#"perl -0777 -i -pe 'substr($_, 1e5, 1) ^= "\x01"' "$(find three -name part.1 -size +14M)""#)?;
     cluster.install_verification("cloud-credentials", 100)?;
-    repair(&cluster)
-}
-
-/// The steps of the runbook of BackupDamaged.
-fn repair(cluster: &Cluster) -> Result<()> {
-    cluster.in_store(
-        r#"for namespace in one two; do
-             mc rm --recursive --force minio/velero/kopia/$namespace/
-             kubectl -n velero delete backuprepositories --selector velero.io/volume-namespace=$namespace
-             kubectl -n velero get podvolumebackups -o "jsonpath={.items[?(@.spec.pod.namespace==\"$namespace\")].metadata.name}" |
-               xargs kubectl -n velero delete podvolumebackups
-           done
-           velero backup create friday --from-schedule apps --wait"#,
-    )?;
+    assert_eq!(cluster.verify()?, only_three);
+    cluster.install_verification("cloud-credentials", 1)?;
+    back_up("larger", "echo more >>/data/log")?;
+    assert_eq!(cluster.verify()?, only_three);
+    delete("large")?;
+    assert_eq!(cluster.verify()?, only_three);
+    delete("larger")?;
     assert_eq!(cluster.verify()?, BTreeSet::new());
-    cluster.shows(&["backup_damaged{target=t} 0", "data=one/data,state=covered"])
+    Ok(())
 }
 
-/// Velero makes and deletes Backups with new data meanwhile.
-fn beside_backups(cluster: &Cluster) -> Result<()> {
-    let backups = "for name in tuesday wednesday; do
-           kubectl -n three exec app -- sh -c 'head -c 300000 /dev/urandom >/data/new'
-           velero backup create $name --from-schedule apps --wait
-         done
-         velero backup delete --confirm tuesday wednesday
-         while velero backup get | grep -E 'tuesday|wednesday'; do sleep 2; done";
-    std::thread::scope(|scope| {
-        let backups = scope.spawn(|| cluster.shell(backups));
-        while !backups.is_finished() {
-            assert_eq!(cluster.verify()?, BTreeSet::new());
-        }
-        backups.join().ok().context("the backups")?.map(drop)
-    })
-}
-
-/// Directories and manifests are in the blobs `q`, and the index in `xn`.
+/// Directories and manifests are in the blobs `q`, and the index in `xn`. MinIO keeps a small blob
+/// in its file `xl.meta`.
 fn each_kind_of_damage(cluster: &Cluster) -> Result<()> {
-    cluster.in_store(r#"mc mirror minio/velero/kopia/three "$work/intact""#)?;
+    cluster.in_store(r#"cp -a three "$work/intact""#)?;
     for damage in [
-        "mc find minio/velero/kopia/three --name 'q*' --print '{}' | while read -r one; do mc rm $one; done",
-        "mc find minio/velero/kopia/three --name 'xn*' --print '{}' | while read -r one; do mc rm $one; done",
-        "change $(blob three xn)",
-        "mc rm $(blob three kopia.repository)",
-        "mc find minio/velero/kopia/three --name 'p*' --larger 1MB --print '{}' | while read -r one; do echo cut | mc pipe $one; done",
+        "rm -r three/q*",
+        "for file in three/xn*/xl.meta; do flip $file; done",
+        "rm -r three/kopia.repository",
+        "rm -r three/p*",
     ] {
         cluster.in_store(damage)?;
         assert_eq!(cluster.verify()?, ["three".to_owned()].into(), "{damage}");
-        // The damage of the last case would stay if kopia's words were not known.
         cluster.shows(&["state=done}"])?;
-        cluster.in_store(r#"mc cp --recursive "$work/intact/" minio/velero/kopia/three/"#)?;
+        cluster.in_store(r#"cp -a "$work/intact/." three/"#)?;
+        assert_eq!(cluster.verify()?, BTreeSet::new(), "{damage}");
     }
-    assert_eq!(cluster.verify()?, BTreeSet::new());
     Ok(())
 }
