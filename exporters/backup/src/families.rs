@@ -91,7 +91,8 @@ families! {
     /// When the stored data failed its newest verification. No series if that one was good.
     pub VERIFY_FAILED = gauge "backup_verify_failed_timestamp_seconds" Seconds [target, item];
     /// When stored data was last read and was intact: a sample that the exporter read, a scrub, or
-    /// a verification that a job reported. For Velero, the oldest of its claims. 0 if never.
+    /// a verification that a job reported. For Velero, the oldest of its claims with data, and no
+    /// series without one. 0 if never.
     pub READ_BACK = gauge "backup_read_back_timestamp_seconds" Seconds [target, item];
     /// 1 for whether the newest backups were read back, or why not. For Velero, ZFS, and restic
     /// with a password.
@@ -146,7 +147,7 @@ families! {
     /// other disks goes before any other.
     pub DATA_COPY = gauge "backup_data_copy_timestamp_seconds" Seconds [type: DataType::WORDS, data, target, tool: KINDS, place: Location::WORDS];
     /// When a copy of a claim or dataset was last read and was intact. 0 if never, or if it is
-    /// damaged now. No series for data that needs no backup.
+    /// damaged now. No series for data that is empty or needs no backup.
     pub DATA_READ_BACK = gauge "backup_data_read_back_timestamp_seconds" Seconds [type: DataType::WORDS, data];
     /// Bytes in a dataset, or in a claim that is one, before compression.
     pub DATA_SIZE = gauge "backup_data_size_bytes" Bytes [type: DataType::WORDS, data];

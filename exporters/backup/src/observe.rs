@@ -127,11 +127,10 @@ impl Class {
             }),
             (Class::Details, None) => out.together(16, |out| {
                 out.push_some(&family::LAST_SUCCESS_START, at, record.last_success_start);
-                out.push_some(
-                    &family::READ_BACK,
-                    at,
-                    state.map(|_| target.state.last_read_back(item).unwrap_or(0)),
-                );
+                if state.is_some() && target.state.needs_reading(item) {
+                    let time = target.state.last_read_back(item).unwrap_or(0);
+                    out.push(&family::READ_BACK, at, time);
+                }
                 state
                     .iter()
                     .for_each(|state| details(at, &state.status, out));

@@ -83,7 +83,7 @@ pub(super) fn samples(rows: &[Row]) -> Snapshot {
         }
         out.push_some(&family::DATA_SIZE, [kind.word(), name], *size);
     }
-    for row in rows.iter().filter(|row| row.needs_backup()) {
+    for row in rows.iter().filter(|row| row.needs_reading()) {
         let labels = [row.kind.word(), &row.name];
         out.push(&family::DATA_READ_BACK, labels, row.read_back.unwrap_or(0));
     }
@@ -106,7 +106,8 @@ pub(super) fn board(rows: &[Row]) -> String {
 
 /// The line for the top of `explain` about copies that were not read back lately.
 pub(super) fn not_read_back(rows: &[Row], now: i64) -> String {
-    let is_old = |row: &&Row| row.read_back < Some(now - RECENT_DAYS * 86_400);
+    let is_old =
+        |row: &&Row| row.needs_reading() && row.read_back < Some(now - RECENT_DAYS * 86_400);
     // The others are named above.
     let covered = rows.iter().filter(|row| row.state == State::Covered);
     list("not read back", covered.filter(is_old))
@@ -185,7 +186,7 @@ pub(super) fn table(rows: &[Row], now: i64) -> String {
             .map(|copy| newest(copy, now))
             .unwrap_or_default();
         let read_back = match row.read_back {
-            _ if !row.needs_backup() => String::new(),
+            _ if !row.needs_reading() => String::new(),
             Some(time) => since(time, now),
             None => "never".to_owned(),
         };

@@ -29,6 +29,8 @@ pub(super) struct Row {
     pub(super) target: Option<String>,
     pub(super) copy: Option<DataCopy>,
     pub(super) size: Option<u64>,
+    /// Whether it is known to have no data.
+    is_empty: bool,
     /// When a copy of it was last read back, in seconds since 1970.
     pub(super) read_back: Option<i64>,
     /// `None` for a dataset, and until Velero has been read.
@@ -38,6 +40,10 @@ pub(super) struct Row {
 impl Row {
     pub(super) fn needs_backup(&self) -> bool {
         !matches!(self.state, State::Scratch | State::Copy)
+    }
+
+    pub(super) fn needs_reading(&self) -> bool {
+        self.needs_backup() && !self.is_empty
     }
 
     fn with(self, outlook: Option<Outlook>) -> Row {
@@ -256,6 +262,7 @@ impl Judge<'_> {
             target,
             copy,
             size,
+            is_empty: data.whole().is_some_and(|dataset| !dataset.has_data),
             read_back: remembered.proven.last_read_back(),
             outlook: None,
         }

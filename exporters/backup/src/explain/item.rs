@@ -107,7 +107,7 @@ pub(super) fn watched(
             span(since(started.as_second()))
         );
     }
-    if state.is_some() && record.last_success.is_some() {
+    if state.is_some() && record.last_success.is_some() && target.needs_reading(name) {
         let last = target
             .last_read_back(name)
             .map_or_else(|| "never".to_owned(), |last| ago(since(last)));

@@ -157,7 +157,7 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
         .map(|coverage| coverage.explain(now))
         .unwrap_or_default();
     out += &lacking;
-    write_caveats(&rows, &mut out);
+    write_caveats(&rows, !coverage.is_empty(), &mut out);
     for (name, copies) in role.assets(now) {
         let _ = writeln!(
             out,
@@ -200,7 +200,7 @@ fn worst_first<'r>(role: &'r Backup, health: &[SourceReport], now: Timestamp) ->
 
 /// What the condition of a target does not show: items that are no longer watched, and backups that
 /// nobody has read back.
-fn write_caveats(rows: &[Row<'_>], out: &mut String) {
+fn write_caveats(rows: &[Row<'_>], has_coverage: bool, out: &mut String) {
     let (mut forgotten, mut unverified) = (Vec::new(), Vec::new());
     for Row { target, state, .. } in rows {
         for (name, _, why) in state.ended() {
@@ -208,11 +208,10 @@ fn write_caveats(rows: &[Row<'_>], out: &mut String) {
                 forgotten.push(format!("{} ({name})", target.name));
             }
         }
-        if state
-            .items
-            .keys()
-            .all(|item| state.last_read_back(item).is_none())
-        {
+        // The claims of Velero are read back one by one, and the line `not read back` names them.
+        let has_claims = state.volumes.storage.is_some() && has_coverage;
+        let mut items = state.items.keys();
+        if !has_claims && items.all(|item| state.last_read_back(item).is_none()) {
             unverified.push(target.name.clone());
         }
     }

@@ -117,6 +117,8 @@ pub struct ReadBack {
     pub(crate) bytes_today: Option<u64>,
     /// When a sample of each item was last intact, in seconds since 1970.
     pub(crate) sampled: BTreeMap<String, i64>,
+    /// The items in which no claim has data that could be read back.
+    pub(crate) without_data: BTreeSet<String>,
     /// What the contents of the reading have of the wanted folders, by their keys.
     pub(crate) contents: Vec<(Folders, BTreeMap<String, Checked>)>,
 }

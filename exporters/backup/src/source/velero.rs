@@ -177,7 +177,14 @@ impl Config {
             installation.by_volume(claims.as_deref().unwrap_or_default());
         jobs.add_to_schedules(&mut reading);
         let listed = repositories.as_deref().unwrap_or_default();
-        let mut found = read_back::of(listed, &jobs, &mut volumes, &mut reading, now);
+        let mut found = read_back::of(
+            listed,
+            &installation.locations,
+            &jobs,
+            &mut volumes,
+            &mut reading,
+            now,
+        );
         if repositories.is_none() {
             reading.notes.push(NO_REPOSITORIES.to_owned());
             if found.progress != Progress::Off {

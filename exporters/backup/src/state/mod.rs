@@ -123,7 +123,13 @@ impl TargetState {
         sampled.max(self.last_verified(item))
     }
 
-    /// The same for a verification alone.
+    /// Whether an item has data that could be read back.
+    pub(crate) fn needs_reading(&self, item: &str) -> bool {
+        let found = self.read_back.as_ref();
+        found.is_none_or(|found| !found.without_data.contains(item))
+    }
+
+    /// When a verification last found an item intact, in seconds since 1970.
     pub(crate) fn last_verified(&self, item: &str) -> Option<i64> {
         let item = self.items.get(item)?;
         // Velero has a repository for each namespace, and a test of a Schedule reads one of them.

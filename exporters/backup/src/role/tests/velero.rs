@@ -109,7 +109,7 @@ impl Cluster {
         let status = json!({"phase": phase, "completionTimestamp": time(number), "startTimestamp": time(number), "expiration": time(number + 30)});
         self.add(
             "/backups",
-            json!({"metadata": metadata("velero", &name), "status": status}),
+            json!({"metadata": metadata("velero", &name), "spec": {"storageLocation": "default"}, "status": status}),
         );
         self.last("/backups")["metadata"]["labels"] = json!({"velero.io/schedule-name": schedule});
         for (claim, bytes) in volumes {

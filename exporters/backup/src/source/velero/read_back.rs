@@ -1,6 +1,6 @@
 //! Pure: what the repositories of Velero say of each claim in them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 
@@ -8,7 +8,7 @@ use super::super::verifications::Verifications;
 use crate::model::Reading;
 use crate::model::read_back::{Progress, ReadBack};
 use crate::model::volumes::Volumes;
-use crate::parse::kubernetes::velero::Repository;
+use crate::parse::kubernetes::velero::{Location, Repository};
 
 /// The label of a restore drill that names the namespace of its claim.
 const RESTORES: &str = "gjallarhorn/restores";
@@ -18,6 +18,7 @@ const LONGEST_JOB: SignedDuration = SignedDuration::from_hours(20);
 /// Tells each copy in `volumes` whether it was read back, and whether it can be restored.
 pub(super) fn of(
     repositories: &[Repository],
+    locations: &[Location],
     jobs: &Verifications,
     volumes: &mut Volumes,
     reading: &mut Reading,
@@ -29,7 +30,14 @@ pub(super) fn of(
     let mut failure = None;
     for repository in repositories {
         let name = format!("{}/{}", repository.location(), repository.namespace());
-        let claims = mark(repository, volumes);
+        let claims = mark(repository, volumes, now);
+        // Velero can neither use nor delete what is in a location that was removed.
+        if !locations
+            .iter()
+            .any(|one| one.is_called(repository.location()))
+        {
+            continue;
+        }
         if let Some(error) = repository.damage() {
             damage.push(format!("the repository {name}: {error}"));
             if claims.is_empty() {
@@ -56,7 +64,14 @@ pub(super) fn of(
     for (namespace, time) in jobs.last_good_by(RESTORES) {
         mark_restored(namespace, time, volumes);
     }
-    found.sampled = by_item(volumes);
+    let times = by_item(volumes, reading.originals.as_ref());
+    for item in reading.items.keys() {
+        match times.get(item.as_str()) {
+            Some(Some(time)) => drop(found.sampled.insert(item.clone(), *time)),
+            Some(None) => {}
+            None => drop(found.without_data.insert(item.clone())),
+        }
+    }
     let obstacle = obstacle(jobs, failure, is_all_read, now);
     found.is_doubtful = !damage.is_empty();
     // A new BackupRepository in the place of a damaged one says nothing yet.
@@ -70,8 +85,8 @@ pub(super) fn of(
     found
 }
 
-/// Returns the claims that have a copy in it.
-fn mark(repository: &Repository, volumes: &mut Volumes) -> Vec<String> {
+/// Returns the claims that have a copy in it which has not expired. The job asks for no others.
+fn mark(repository: &Repository, volumes: &mut Volumes, now: Timestamp) -> Vec<String> {
     let prefix = format!("{}/", repository.namespace());
     let mut claims = Vec::new();
     for (claim, copies) in &mut volumes.copies {
@@ -79,7 +94,9 @@ fn mark(repository: &Repository, volumes: &mut Volumes) -> Vec<String> {
             if !claim.starts_with(&prefix) || copy.location != repository.location() {
                 continue;
             }
-            claims.push(claim.clone());
+            if copy.expires.is_none_or(|expires| expires > now) {
+                claims.push(claim.clone());
+            }
             copy.is_damaged |= repository.damage().is_some() || repository.refusal().is_some();
             copy.was_read(repository.read_back());
         }
@@ -96,22 +113,27 @@ fn mark_restored(namespace: &str, time: Timestamp, volumes: &mut Volumes) {
     }
 }
 
-/// A Schedule was read back when the last of its claims was.
-fn by_item(volumes: &Volumes) -> BTreeMap<String, i64> {
-    let mut oldest: BTreeMap<&str, Option<i64>> = BTreeMap::new();
-    for copy in volumes.copies.values().flatten() {
-        let time = if copy.is_damaged {
-            None
-        } else {
-            copy.read_back
-        };
-        let known = oldest.entry(&copy.item).or_insert(time);
-        *known = time.min(*known);
+/// A Schedule was read back when the last of its claims was. `needed` are the claims that exist and
+/// need a backup, if that is known. A Schedule without such a claim is left out.
+fn by_item<'a>(
+    volumes: &'a Volumes,
+    needed: Option<&BTreeSet<String>>,
+) -> BTreeMap<&'a str, Option<i64>> {
+    let mut oldest = BTreeMap::new();
+    for (claim, copies) in &volumes.copies {
+        if needed.is_some_and(|needed| !needed.contains(claim)) {
+            continue;
+        }
+        // Like the claim's own time, this is that of any of its sound copies.
+        let sound = copies.iter().filter(|copy| !copy.is_damaged);
+        let time = sound.filter_map(|copy| copy.read_back).max();
+        // An empty copy has nothing to read.
+        for copy in copies.iter().filter(|copy| copy.bytes > 0) {
+            let known = oldest.entry(copy.item.as_str()).or_insert(time);
+            *known = time.min(*known);
+        }
     }
-    let known = oldest.into_iter();
-    known
-        .filter_map(|(item, time)| Some((item.to_owned(), time?)))
-        .collect()
+    oldest
 }
 
 fn obstacle(

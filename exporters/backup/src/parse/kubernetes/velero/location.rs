@@ -43,6 +43,10 @@ pub(super) struct Status {
 }
 
 impl Location {
+    pub(crate) fn is_called(&self, name: &str) -> bool {
+        self.metadata.name == name
+    }
+
     pub(super) fn add_to(&self, reading: &mut Reading) {
         let name = self.metadata.name.clone();
         match self.status.phase.as_str() {

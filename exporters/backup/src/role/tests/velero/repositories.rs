@@ -10,7 +10,7 @@ impl Cluster {
     fn with_repository() -> Cluster {
         let mut cluster = Cluster::new(&["db"]);
         cluster.backup("nightly", 0, &[("db", MIB)]);
-        let spec = json!({"volumeNamespace": "home", "repositoryType": "kopia"});
+        let spec = json!({"volumeNamespace": "home", "backupStorageLocation": "default", "repositoryType": "kopia"});
         let repository = json!({"metadata": metadata("velero", "home"), "spec": spec});
         cluster.add("/backuprepositories", repository);
         cluster
@@ -93,6 +93,61 @@ fn a_claim_whose_repository_is_not_ready_is_not_covered() {
     cluster
         .seen(0)
         .has("data=home/db,state=unknown,reason=unreadable")
-        .has("backup_store_available{target=t,store=/home} 0")
+        .has("backup_store_available{target=t,store=default/home} 0")
         .has("repository not initialized");
+}
+
+#[test]
+fn claims_that_need_no_reading_do_not_hold_back_their_schedule() {
+    let mut cluster = Cluster::with_repository();
+    cluster.report(0, json!({"gjallarhorn/read-back": time(0)}));
+    cluster.claim("home", "empty");
+    cluster.claim("home", "cache");
+    cluster.last("/persistentvolumeclaims")["metadata"]["annotations"] =
+        json!({"gjallarhorn/backup": "none"});
+    cluster.backup("nightly", 1, &[("db", MIB), ("empty", 0), ("cache", MIB)]);
+    // One Schedule has only the empty claim, and the first Backup of another has known data.
+    for (schedule, volume) in [("objects", ("empty", 0)), ("weekly", ("db", MIB))] {
+        cluster.schedule(schedule, "0 12 * * *");
+        cluster.backup(schedule, 1, &[volume]);
+    }
+    let of = |item| format!("backup_read_back_timestamp_seconds{{target=t,item={item}}}");
+    cluster
+        .seen(1)
+        .has(&format!("{} {}\n", of("nightly"), day(0)))
+        .has(&format!("{} {}\n", of("weekly"), day(0)))
+        .lacks(&of("objects"))
+        .lacks("never verified");
+}
+
+#[test]
+fn the_repository_of_a_removed_location_is_left_out() {
+    let mut cluster = Cluster::with_repository();
+    cluster.report(
+        1,
+        json!({"gjallarhorn/failure": "gone", "gjallarhorn/damage": "gone"}),
+    );
+    cluster.last("/backuprepositories")["status"] = json!({"phase": "NotReady"});
+    cluster.last("/backupstoragelocations")["metadata"] = metadata("velero", "new");
+    cluster.backup("nightly", 1, &[("db", MIB)]);
+    cluster.last("/backups")["spec"]["storageLocation"] = json!("new");
+    let spec = json!({"volumeNamespace": "home", "backupStorageLocation": "new", "repositoryType": "kopia"});
+    cluster.add(
+        "/backuprepositories",
+        json!({"metadata": metadata("velero", "new"), "spec": spec}),
+    );
+    cluster.report(1, json!({"gjallarhorn/read-back": time(1)}));
+    cluster
+        .seen(1)
+        .lacks("store=default")
+        .has("backup_damaged{target=t} 0")
+        .has("state=done} 1")
+        .has("data=home/db,state=covered");
+}
+
+#[test]
+fn a_repository_whose_backups_have_expired_is_not_waited_for() {
+    let mut cluster = Cluster::with_repository();
+    cluster.report(31, json!({}));
+    cluster.seen(31).has("backup_damaged{target=t} 0");
 }
