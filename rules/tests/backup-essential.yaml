@@ -30,7 +30,7 @@ tests:
               summary: "photos: no good backup for 33 h, due every 24 h (restic)"
               over: "photos: overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
+                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data is mounted, start the backup by hand and read its output.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue

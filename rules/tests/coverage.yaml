@@ -29,7 +29,7 @@ tests:
               summary: "odin: claim media/jellyfin has no backup, Velero skips hostPath volumes"
               over: "odin: claim media/jellyfin, backup alert cleared"
               action: &missing_action >-
-                Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set
+                Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set
                 gjallarhorn:backup=none DATASET`.
               description: &missing_description >-
                 This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes,
@@ -88,7 +88,7 @@ tests:
               over: "odin: claim web/db, backup alert cleared"
               action: >-
                 Include it again in its backup (target cluster). If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
-                or `zfs set gjallarhorn:backup=none DATASET`.
+                or `sudo zfs set gjallarhorn:backup=none DATASET`.
               description: >-
                 It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
               condition: 'backup_data_state{state="dropped"} == 1'

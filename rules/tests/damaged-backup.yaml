@@ -19,7 +19,7 @@ tests:
               subjects: ""
               summary: "photos: 1 snapshot cannot be read, the disk may be failing. Run restic check"
               over: "photos: damaged repository alert cleared"
-              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Then `restic check`."
+              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Confirm it before you change anything: `restic check --read-data`."
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged
@@ -42,7 +42,7 @@ tests:
               subjects: ""
               summary: "photos: repository is DAMAGED, some files cannot be restored. Run restic check"
               over: "photos: damaged repository alert cleared"
-              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Then `restic check`."
+              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Confirm it before you change anything: `restic check --read-data`."
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged
@@ -88,7 +88,7 @@ tests:
               subjects: "home/photos media/db"
               summary: "cluster: backup of home/photos and more is DAMAGED, it may not restore"
               over: "cluster: damaged repository alert cleared"
-              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Claims: home/photos media/db"
+              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Confirm it with a restore before you change anything. Claims: home/photos media/db"
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged

@@ -160,7 +160,7 @@ tests:
               summary: "nas: no good backup of job-x7k2p:/data for 74 min (restic)"
               over: "nas: job-x7k2p:/data, overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output. If it
+                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data is mounted, start the backup by hand and read its output. If it
                 has ended for good, add it to `retired` of the target.
               description: >-
                 If the data is lost now, everything since the last good backup is lost with it. If restic does run: a new host name in
@@ -205,7 +205,7 @@ tests:
               summary: "tank: no snapshot of mail, expected for 3 days. Does the job include it?"
               over: "tank: mail, missing backup alert cleared"
               action: &neversucceeded_action >-
-                Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.
+                Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
               description: &neversucceeded_description >-
                 This backup is in the exporter's configuration, and not one good copy of it was found.
               condition: 'backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()'

@@ -127,7 +127,7 @@ groups:
             ${too_small}
             See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
             {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
-            {{- else }}Then start the backup by hand and read its output.{{ end }}
+            {{- else }}If the data is mounted, start the backup by hand and read its output.{{ end }}
             {{- if $labels.item }} If it has ended for good, add it to `retired` of the target.{{ end }}
           description: >-
             ${too_small} ${kind}
@@ -168,7 +168,7 @@ groups:
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}missing backup alert cleared
           action: >-
             {{ if ${is_zfs} -}}
-            Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.
+            Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
             {{- else -}}
             Start the backup by hand and read its output. Then compare the place it writes to with
             `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
@@ -356,7 +356,8 @@ groups:
             {{ $labels.target }}: damaged repository alert cleared
           action: >-
             See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
-            {{- with ${damaged_claims} }} Claims:{{ range . }} {{ .Labels.part }}{{ end }}{{ else }} Then `restic check`.{{ end }}
+            {{- with ${damaged_claims} }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
+            {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
           description: >-
             Where some files are damaged, others may be. New backups can depend on them too.
           runbook_url: /runbooks/BackupDamaged
@@ -644,7 +645,7 @@ groups:
         {{- else if eq $labels.reason "not-replicated" }}it is not replicated with its parent
         {{- else }}no watched backup includes it{{ end }}
       mark_as_scratch: >-
-        If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.
+        If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.
     rules:
       - alert: BackupDataDropped
         # What else has the same cause fires earlier, and explains it: that is why it waits an hour more after a schedule was removed.
