@@ -56,5 +56,6 @@ mod tls;
 mod troubles;
 mod two_alertmanagers;
 mod two_routers;
+mod wall;
 mod weekly_report;
 mod wiring;

@@ -6,14 +6,17 @@ use gjallarhorn_rig::chain::{Prometheus, Router, Wiring};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 
-/// What the page says about a pool, a cluster, a backup and a Raspberry Pi.
-const NUMBERS: [&str; 6] = [
+/// What the page says about a pool, a cluster, a backup and a host.
+const NUMBERS: [&str; 9] = [
     "can lose",
-    "% full",
-    "1 node",
-    "backup due in",
-    "°C",
-    "power ",
+    "% of ",
+    "DEGRADED,",
+    "<i class=\"lost\">",
+    "<i class=\"waits\">",
+    "3 of 3 voters up",
+    "next due in",
+    "scrubbed ",
+    "load 1.5",
 ];
 
 /// A router that asks a Prometheus.

@@ -52,13 +52,13 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
             one.rang()
                 && one
                     .everything()
-                    .contains(&format!("{name}: only 0.0 GiB left"))
+                    .contains(&format!("{name}: /var/data is 100 % full"))
         };
         home.discord.messages().into_iter().filter(is_it).count()
     };
     NAMES
         .iter()
-        .try_for_each(|name| home.phone(&["🔴", name, "left on /var/data"]))?;
+        .try_for_each(|name| home.phone(&["🔴", name, "/var/data is 100 % full"]))?;
     ensure!(
         home.discord
             .messages()
@@ -82,7 +82,7 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
     home.says(
         "curl -s '127.0.0.1:19193/wall?part=1'",
         0,
-        &["/var/data 100", "RAM ", "load ", "MB/s"],
+        &["fullest disk /var/data", ">100%<", "load ", "MB/s"],
     )?;
 
     // The host role takes over.

@@ -153,7 +153,7 @@ fn each_layout_rings_once_when_it_is_full_and_once_when_it_is_gone() -> Result<(
         for (point, kind) in DISKS {
             host.shell(&format!("cat /dev/zero >{point}/large || sync -f {point}"))?;
             full.push(match point {
-                "/var/openebs" => (name, format!("0.0 GiB left on {point}")),
+                "/var/openebs" => (name, format!("{point} is 100 % full")),
                 _ => (name, format!("{point} is full")),
             });
             gone.push(match kind {
@@ -163,11 +163,11 @@ fn each_layout_rings_once_when_it_is_full_and_once_when_it_is_gone() -> Result<(
         }
     }
     home.hosts[3].shell("! cat /dev/zero >/run/top/large")?;
-    full.push(("pi-3", "0.0 GiB left on the system disk".to_owned()));
+    full.push(("pi-3", "the system disk is 100 % full".to_owned()));
     // No tile may be green beside such a number, also before its alert fires.
     home.until("curl -s '127.0.0.1:19193/wall?part=1'", |wall| {
         let tiles = wall.split("<div class=\"tile ").skip(1);
-        let full: Vec<&str> = tiles.filter(|tile| tile.contains(" 100\u{a0}%")).collect();
+        let full: Vec<&str> = tiles.filter(|tile| tile.contains(">100%<")).collect();
         full.len() == 3 && full.iter().all(|tile| !tile.starts_with("ok"))
     })?;
     home.rings_once(&full)?;

@@ -1,15 +1,27 @@
-//! The fullest disk, memory, load and network traffic on the tile of a host. Alerts give the tile
-//! its colour.
+//! The temperature, CPU, memory, fullest disk, load and network traffic on the tile of a host.
+//! Alerts give the tile its colour.
 
 use std::collections::BTreeMap;
 
 use super::numbers::KNOWN_FOR;
-use super::tile::{Kind, Tile};
+use super::row::{Cell, LONGEST_NAME, percent, share};
+use super::tile::{Fact, Kind, Tile};
 use crate::api::prometheus::Series;
+use crate::text::printable;
+
+/// The headings of [`Basics::cells`].
+pub(super) const COLUMNS: [&str; 4] = ["°C", "CPU", "RAM", "Disk"];
 
 /// The name of each number, its query for the host role or else node_exporter, and the series that
 /// an alert misses when it is gone.
-const NUMBERS: [(&str, &str, Option<&str>); 4] = [
+const NUMBERS: [(&str, &str, Option<&str>); 6] = [
+    ("temperature", "host_cpu_temperature_celsius", None),
+    (
+        "CPU",
+        "sum by (job, instance) (rate(host_cpu_seconds_total{mode=~\"user|system\"}[10m])) \
+         / sum by (job, instance) (rate(host_cpu_seconds_total[10m])) >= 0",
+        None,
+    ),
     (
         "disk",
         "1 - (host_filesystem_avail_bytes / host_filesystem_size_bytes \
@@ -53,8 +65,8 @@ pub(super) struct Basics(BTreeMap<String, BTreeMap<String, Number>>);
 struct Number {
     /// `NaN` if Prometheus had it, and does not have it now.
     value: f64,
-    /// Its name, or the mount point of a disk other than that of the system.
-    title: String,
+    /// The mount point of a disk.
+    point: String,
 }
 
 impl Basics {
@@ -71,15 +83,12 @@ impl Basics {
                 metric.get("number"),
                 value.parse(),
             ) {
-                let title = match metric.get("mountpoint") {
-                    Some(point) if point != "/" => point.clone(),
-                    _ => name.clone(),
-                };
+                let point = metric.get("mountpoint").cloned().unwrap_or_default();
                 let numbers = basics.0.entry(host).or_default();
                 // A tile has the worst of all file systems, and of all ports of its host.
                 let is_worse = |kept: &Number| kept.value.is_nan() || value > kept.value;
                 if numbers.get(name).is_none_or(is_worse) {
-                    numbers.insert(name.clone(), Number { value, title });
+                    numbers.insert(name.clone(), Number { value, point });
                 }
             }
         }
@@ -92,24 +101,51 @@ impl Basics {
             .filter(|_| tile.kind == Kind::Host && !tile.is_down())
     }
 
-    pub(super) fn lacks_a_number(&self, tile: &Tile) -> bool {
-        self.numbers(tile)
-            .is_some_and(|numbers| numbers.values().any(|one| !one.value.is_finite()))
+    fn number(&self, tile: &Tile, name: &str) -> Option<&Number> {
+        let number = self.numbers(tile)?.get(name);
+        number.filter(|one| one.value.is_finite())
     }
 
-    pub(super) fn words(&self, tile: &Tile) -> Vec<String> {
-        let Some(numbers) = self.numbers(tile) else {
-            return Vec::new();
-        };
-        let words = |name: &str, Number { value, title }: &Number| match name {
-            _ if !value.is_finite() => format!("{name} unknown"),
-            "load" => format!("load {value:.1}"),
-            "network" => format!("net {:.0}\u{a0}MB/s", value / 1e6),
-            _ => format!("{title} {:.0}\u{a0}%", value * 100.0),
-        };
-        NUMBERS
-            .iter()
-            .filter_map(|(name, ..)| Some(words(name, numbers.get(*name)?)))
-            .collect()
+    /// `disk unknown`, for each number that is missed.
+    pub(super) fn unknown(&self, tile: &Tile) -> Vec<String> {
+        let numbers = self.numbers(tile).into_iter().flatten();
+        let missed = numbers.filter(|(_, one)| !one.value.is_finite());
+        missed.map(|(name, _)| format!("{name} unknown")).collect()
+    }
+
+    /// One for each of [`COLUMNS`]. It is empty if the host has no such number.
+    pub(super) fn cells(&self, tile: &Tile) -> Vec<Cell> {
+        let value = |name| self.number(tile, name).map(|one| one.value);
+        // The firmware of a Raspberry Pi is what the alerts go by.
+        let of_pi = tile.facts.get(&Fact::Celsius).copied();
+        let celsius = of_pi.or(value("temperature"));
+        let mut cells = vec![Cell::default()];
+        if let Some(celsius) = celsius.filter(|celsius| celsius.is_finite()) {
+            cells[0].text = format!("{celsius:.0}");
+        }
+        for name in ["CPU", "RAM", "disk"] {
+            cells.push(Cell {
+                text: value(name).map(share).unwrap_or_default(),
+                bar: value(name).map(percent),
+            });
+        }
+        cells
+    }
+
+    /// What a large screen has room for.
+    pub(super) fn extras(&self, tile: &Tile) -> Vec<String> {
+        let mut words = Vec::new();
+        if let Some(load) = self.number(tile, "load") {
+            words.push(format!("load {:.1}", load.value));
+        }
+        if let Some(network) = self.number(tile, "network") {
+            words.push(format!("network {:.0}\u{a0}MB/s", network.value / 1e6));
+        }
+        if let Some(Number { point, .. }) = self.number(tile, "disk")
+            && point.len() > 1
+        {
+            words.push(format!("fullest disk {}", printable(point, LONGEST_NAME)));
+        }
+        words
     }
 }

@@ -2,15 +2,17 @@
 //! matter.
 //!
 //! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`]
-//! asks, and [`view`] makes the HTML. The script of the page keeps the clock and replaces the part
-//! that changes.
+//! asks, `row` has the words of a tile, and [`view`] makes the HTML. The script of the page keeps
+//! the clock, replaces the part that changes, and leaves out details until it fits the screen.
 
 mod basics;
+mod figures;
 mod judge;
 mod numbers;
 pub mod prometheus;
-mod read_back;
 mod reasons;
+mod row;
+mod sections;
 mod tile;
 pub mod tiles;
 pub mod view;

@@ -1,15 +1,15 @@
 //! Why a tile is yellow or red: the alerts about it, in a few words each.
 
-use gjallarhorn_engine::{FiringGroup, Labels};
+use gjallarhorn_engine::{FiringGroup, GroupId, Labels};
 
-use super::tile::{Kind, State, Tile};
+use super::tile::{Alert, Kind, State, Tile};
 use crate::pages::problems::{page_path, without_mark};
 use crate::text::{printable, spaced};
 
 /// The most reasons on a tile.
 const SHOWN: usize = 2;
 /// The most characters of one.
-const LONGEST: usize = 48;
+const LONGEST: usize = 64;
 
 /// One reason, and the path of its alert's page if the router has that.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,18 +18,38 @@ pub(super) struct Reason {
     pub(super) path: Option<String>,
 }
 
-/// The reasons of a tile, the worst first.
-pub(super) fn of(tile: &Tile, groups: &[FiringGroup]) -> Vec<Reason> {
+/// The reasons of a tile, the worst first, without the one that is in the `band`.
+pub(super) fn of(tile: &Tile, groups: &[FiringGroup], band: Option<&GroupId>) -> Vec<Reason> {
     if tile.kind == Kind::Alert || tile.state < State::Warning {
         return Vec::new();
     }
     let mut alerts: Vec<_> = tile.alerts.iter().collect();
     alerts.sort_by_key(|alert| (std::cmp::Reverse(alert.state), alert.is_pending));
+    let group_of = |alert: &Alert| {
+        let has_it = |group: &&FiringGroup| !alert.is_pending && contains(group, &alert.labels);
+        groups.iter().find(has_it)
+    };
+    let own: Vec<&GroupId> = alerts
+        .iter()
+        .filter_map(|alert| Some(&group_of(alert)?.id))
+        .collect();
     let mut reasons: Vec<Reason> = Vec::new();
     for alert in alerts {
-        let group = groups
-            .iter()
-            .find(|group| !alert.is_pending && contains(group, &alert.labels));
+        let group = group_of(alert);
+        // The band, or the reason that causes it, has said the same fault.
+        if let Some(group) = group
+            && (Some(&group.id) == band
+                || group
+                    .cause
+                    .as_ref()
+                    .is_some_and(|cause| own.contains(&cause)))
+        {
+            continue;
+        }
+        // Beside a critical alert, a pending one is mostly a milder alert about the same fault.
+        if alert.is_pending && tile.state == State::Critical {
+            continue;
+        }
         let name = || spaced(alert.labels.get("alertname").map_or("", String::as_str));
         let words = printable(&group.map_or_else(name, clause), LONGEST);
         let reason = Reason {
@@ -64,5 +84,9 @@ fn clause(group: &FiringGroup) -> String {
         .iter()
         .filter_map(|end| text.find(end))
         .min();
-    text[..end.unwrap_or(text.len())].to_owned()
+    let words = &text[..end.unwrap_or(text.len())];
+    // The tile has the name of its pool.
+    let pool = group.shared_labels.get("pool");
+    let rest = pool.and_then(|pool| words.strip_prefix(&format!("pool {pool} ")));
+    rest.unwrap_or(words).to_owned()
 }

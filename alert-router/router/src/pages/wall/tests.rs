@@ -168,7 +168,7 @@ fn the_coverage_is_green_only_if_everything_is_seen_covered() {
     assert_eq!(with_counts("coverage", &[], &[]), None);
     let covered = ("\"covered\"", "27");
     for (counts, expected, words) in [
-        (&[covered][..], State::Ok, "27 backed up"),
+        (&[covered][..], State::Ok, "27 of 27 volumes have a copy"),
         (
             &[covered, ("none|dropped", "5"), ("unknown|new", "2")],
             State::Warning,
@@ -208,18 +208,74 @@ fn a_backup_that_is_in_time_is_not_green_if_something_is_missing_in_it() {
     }
 }
 
-#[test]
-fn a_backup_says_when_it_was_read_back() {
-    for (time, words) in [("1800", "read back 2 h ago"), ("0", "never read back")] {
-        let (state, page) = with_counts("photos", &[("backup_read_back", time)], &[]).unwrap();
-        assert!(state == State::Ok && page.contains(words), "{page}");
+/// The page of the recorded house with these series of `figures`: their names, labels and values.
+fn with_figures(mut responses: Vec<Vec<Series>>, figures: &[(&str, Value, &str)]) -> String {
+    for (name, labels, value) in figures {
+        let mut metric: Labels = serde_json::from_value(labels.clone()).unwrap();
+        metric.insert("number".into(), (*name).to_owned());
+        let is_its = |query: &String| query.contains(&format!("\"{name}\""));
+        responses[queries().iter().position(is_its).unwrap()].push(Series {
+            metric,
+            value: (9000.0, (*value).to_owned()),
+        });
     }
-    assert!(
-        !with_counts("photos", &[], &[])
-            .unwrap()
-            .1
-            .contains("read back")
-    );
+    let view = view(Vec::new(), tiles(&responses).0);
+    render_with(view, details(&responses), &Default::default()).replace('\u{a0}', " ")
+}
+
+#[test]
+fn a_backup_shows_its_age_its_deadline_and_when_it_was_read_back() {
+    let photos = json!({"instance": "odin:19134", "target": "photos"});
+    for (age, words) in [("7200", "read back 2 h ago"), ("+Inf", "not read back yet")] {
+        let figures = [("ReadBack", age), ("Age", "18000"), ("Waited", "0.351")];
+        let figures = figures.map(|(name, value)| (name, photos.clone(), value));
+        let page = with_figures(recorded(&[]), &figures);
+        for words in [words, ">5 h ago<", "value=\"35\"", "next due in 9 h"] {
+            assert!(page.contains(words), "{words}: {page}");
+        }
+    }
+    assert!(!with_figures(recorded(&[]), &[]).contains("read back"));
+}
+
+#[test]
+fn a_pool_has_the_words_of_zfs_and_a_mark_for_each_disk() {
+    let tank =
+        |key: &str, value: &str| json!({"instance": "odin:19134", "pool": "tank", key: value});
+    let mut responses = recorded(&[]);
+    responses[0][0].value.1 = "0".into();
+    let single = with_figures(responses.clone(), &[("Designed", tank("job", ""), "0")]);
+    assert!(single.contains(">no redundancy<"), "{single}");
+
+    responses[7][0].value.1 = "1".into();
+    let figures = [
+        ("Designed", tank("job", ""), "1"),
+        ("Size", tank("job", ""), "24e12"),
+        ("PoolState", tank("state", "degraded"), "1"),
+        ("OtherDisk", tank("bay", "1"), "1"),
+        ("Disk", tank("bay", "10"), "0"),
+        ("Disk", tank("bay", "2"), "1"),
+    ];
+    let page = with_figures(responses, &figures);
+    for words in [
+        ">DEGRADED, can lose no more<",
+        ">61% of 22 TiB<",
+        r#"<i class="works">2</i><i class="lost">10</i><i class="waits">1</i>"#,
+    ] {
+        assert!(page.contains(words), "{words}: {page}");
+    }
+}
+
+#[test]
+fn a_tile_keeps_its_place_when_it_fails() {
+    let names = |alerts: &[Value]| {
+        let page = with_figures(recorded(alerts), &[]);
+        let names = page.split("<b>").skip(1);
+        Vec::from_iter(names.map(|rest| rest.split('<').next().unwrap().to_owned()))
+    };
+    let order = ["tank", "usb", "microk8s", "photos", "pi-1", "pi-2"];
+    assert_eq!(names(&[]), order);
+    let hot = json!({"alertstate": "firing", "severity": "critical", "instance": "pi-2"});
+    assert_eq!(names(&[hot]), order);
 }
 
 #[test]
@@ -302,31 +358,60 @@ fn a_yellow_tile_says_why() {
         fault("NodeSwapOn", "pi-2", "firing"),
         fault("PiHot", "pi-2", "pending"),
     ];
-    let why = |host: &str| {
+    let page = |host: &str, worse: &[FiringGroup]| {
         let mut swap = alert(
             7,
             Severity::Warning,
-            "pi-2: swap is on again (zram0). Turn it off",
+            "🟠 pi-2: swap is on again (zram0). Turn it off",
         );
         swap.shared_labels = Labels::from([
             ("alertname".into(), "NodeSwapOn".into()),
             ("instance".into(), host.into()),
         ]);
-        let page = render(view(vec![swap], tiles(&recorded(&faults)).0));
-        page.split("<p class=\"why\">")
-            .nth(1)
-            .and_then(|rest| rest.split("</p>").next())
-            .unwrap_or_default()
-            .to_owned()
+        render(view([&[swap], worse].concat(), tiles(&recorded(&faults)).0))
     };
+    let pool = [alert(1, Severity::Critical, "🔴 odin: pool tank SUSPENDED")];
+    let pending = "<span>pi hot (pending)</span></p>";
+    for (page, reasons, others) in [
+        // The band says it, and nothing else does.
+        (page("pi-2", &[]), "\"why\">", ""),
+        (
+            page("pi-2", &pool),
+            "?from=wall\">swap is on again</a>",
+            "1 more alert, marked below",
+        ),
+        (
+            page("pi-1", &pool),
+            "<span>node swap on</span>",
+            "Also pi-2: swap is on again (zram0)<",
+        ),
+    ] {
+        assert!(page.contains(&format!("{reasons}{pending}")), "{page}");
+        assert!(page.contains(others), "{page}");
+    }
+}
+
+#[test]
+fn a_lost_disk_is_said_once() {
+    let fault = |name, state, severity| json!({"alertname": name, "alertstate": state, "severity": severity, "instance": "odin:19134", "pool": "tank"});
+    let faults = [
+        fault("ZfsRedundancyExhausted", "firing", "critical"),
+        fault("ZfsPoolDegraded", "firing", "warning"),
+        fault("ZfsSpareInUse", "pending", "warning"),
+    ];
+    let group = |number, severity, name: &str| FiringGroup {
+        shared_labels: Labels::from([("alertname".into(), name.into())]),
+        ..alert(number, severity, "x odin: pool tank lost 2 disks")
+    };
+    let cause = group(1, Severity::Critical, "ZfsRedundancyExhausted");
+    let milder = FiringGroup {
+        cause: Some(cause.id.clone()),
+        ..group(2, Severity::Warning, "ZfsPoolDegraded")
+    };
+    let page = render(view(vec![cause, milder], tiles(&recorded(&faults)).0));
     assert!(
-        why("pi-2").ends_with("?from=wall\">swap is on again</a><span>pi hot (pending)</span>"),
-        "{}",
-        why("pi-2")
-    );
-    assert_eq!(
-        why("pi-1"),
-        "<span>node swap on</span><span>pi hot (pending)</span>"
+        page.contains("tile critical") && !page.contains("\"why\""),
+        "{page}"
     );
 }
 
@@ -484,8 +569,8 @@ fn an_alert_says_until_when_a_person_works_on_its_host() {
         };
         render(view(vec![alert], Vec::new()))
     };
-    assert!(shown(until(30)).contains("<small>4 min, maintenance until "));
-    assert!(shown(until(-1)).contains("<small>4 min</small>"));
+    assert!(shown(until(30)).contains("<small>open for 4 min, maintenance until "));
+    assert!(shown(until(-1)).contains("<small>open for 4 min</small>"));
 }
 
 #[test]
@@ -520,7 +605,7 @@ proptest! {
         };
         let responses: Vec<Vec<Series>> = responses.into_iter().map(|one| one.into_iter().map(series).collect()).collect();
         let page = render(view(Vec::new(), tiles(&responses).0));
-        let known = ["h1", "svg", "use", "span", "main", "div", "b", "small", "p"];
+        let known = ["h1", "h3", "svg", "use", "span", "main", "section", "div", "b", "small", "p", "progress"];
         for tag in page.split('<').skip(1) {
             let name = tag.trim_start_matches('/').split([' ', '>', '/']).next().unwrap();
             prop_assert!(known.contains(&name), "{name} in {page}");
@@ -597,7 +682,7 @@ async fn numbers_are_shared_and_unknown_after_a_failure() {
 #[test]
 fn a_host_shows_its_basics_and_is_not_green_without_its_disk() {
     for (disk, words, state) in [
-        ("0.452", "disk 45\u{a0}%", State::Ok),
+        ("0.452", ">45%<", State::Ok),
         ("NaN", "disk unknown", State::Unknown),
     ] {
         let mut responses = recorded(&[]);
@@ -615,11 +700,11 @@ fn a_host_shows_its_basics_and_is_not_green_without_its_disk() {
             .into_iter()
             .find(|tile| tile.name == "pi-2")
             .unwrap();
-        assert_eq!(
-            details(&responses).basics.words(&tile),
-            [words, "RAM 30\u{a0}%", "load 1.3", "net 3\u{a0}MB/s"]
-        );
         assert_eq!(tile.state, state);
+        let page = with_figures(responses, &[]);
+        for words in [words, ">30%<", ">52<", "load 1.3", "network 3 MB/s"] {
+            assert!(page.contains(words), "{words}: {page}");
+        }
     }
 }
 

@@ -6,9 +6,9 @@
 use std::collections::BTreeMap;
 
 use super::basics::{self, Basics};
+use super::figures::{self, Figures};
 use super::judge::{self, judge};
 use super::numbers::{QUERIES, Query};
-use super::read_back::{self, ReadBack};
 use super::tile::Places;
 pub use super::tile::{Alert, Fact, Kind, State, Tile};
 pub use crate::api::prometheus::Series;
@@ -20,8 +20,8 @@ pub fn queries() -> Vec<String> {
     QUERIES
         .iter()
         .map(Query::text)
+        .chain(figures::queries())
         .chain([
-            read_back::QUERY.to_owned(),
             shares::QUERY.to_owned(),
             basics::query(),
             judge::QUERY.to_owned(),
@@ -32,7 +32,7 @@ pub fn queries() -> Vec<String> {
 /// What the tiles show besides their facts.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Details {
-    pub(super) read_back: ReadBack,
+    pub(super) figures: Figures,
     /// By host.
     pub(super) shares: BTreeMap<String, Share>,
     pub(super) basics: Basics,
@@ -41,8 +41,8 @@ pub(super) struct Details {
 /// From the responses to [`queries`].
 pub(super) fn details(responses: &[Vec<Series>]) -> Details {
     match responses.get(QUERIES.len()..) {
-        Some([read_back, shares, basics, ..]) => Details {
-            read_back: ReadBack::of(read_back),
+        Some([pools, clusters, backups, shares, basics, ..]) => Details {
+            figures: Figures::of([pools, clusters, backups]),
             shares: Share::of(shares),
             basics: Basics::of(basics),
         },
@@ -72,7 +72,7 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
         && watchdog().any(|alert| alert.label("alert_state") == "fault");
     let basics = details(responses).basics;
     for tile in tiles.values_mut() {
-        let best = if has_rules && !basics.lacks_a_number(tile) {
+        let best = if has_rules && basics.unknown(tile).is_empty() {
             State::Ok
         } else {
             State::Unknown

@@ -1,24 +1,27 @@
-//! The changing part of the wall page: its title, a card for each problem, and the tiles. A tap on
-//! a card shows what to do.
+//! The changing part of the wall page: its title, a band for the worst alert, and the tiles. A tap
+//! on the band shows what to do.
 
 use askama::Template;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
-use super::reasons::{self, Reason};
-use super::tiles::{Details, Fact, Kind, State, Tile};
+use super::basics::COLUMNS;
+use super::reasons;
+use super::row::{LONGEST_NAME, Row};
+use super::sections::{self, Section};
+use super::tiles::{Details, Kind, State, Tile};
 use crate::pages::muted::Listing;
 use crate::pages::problems::{Problem, facts_about, page_path, problems, without_mark};
 use crate::pages::{close, runbooks};
-use crate::time::{span, time_of_day};
+use crate::time::time_of_day;
 
-/// The most alerts and tiles on the page.
+/// The most alerts on the page.
 const SHOWN: usize = 50;
+/// The most tiles. The healthy ones are left out first.
+const TILES: usize = 70;
 /// The most lines about what is muted. The status page has all.
 const MUTED: usize = 3;
-/// The most cards that list their consequences, so that the page stays small in a storm.
+/// The most alerts that list their consequences, so that the page stays small in a storm.
 const DETAILED: usize = 10;
-/// The longest name before a colon that is printed in bold, and the longest name of a tile.
-const LONGEST_NAME: usize = 40;
 
 /// Everything that the page shows.
 #[derive(Clone, Debug)]
@@ -41,12 +44,12 @@ pub struct View {
 #[template(path = "pages/wall/view.html")]
 struct Part {
     view: View,
-    details: Details,
     problems: Vec<Problem>,
-    /// What is muted and has no card.
+    /// The line about all problems but the worst.
+    others: String,
+    /// What is muted and not among the problems.
     muted: Vec<String>,
-    /// Why each tile has its colour.
-    reasons: Vec<Vec<Reason>>,
+    columns: Vec<Vec<Section>>,
     state: State,
     title: String,
 }
@@ -64,21 +67,21 @@ pub(super) fn render_with(mut view: View, details: Details, muted: &Listing) -> 
     // The router's own line says more about such an alert.
     view.tiles
         .retain(|tile| tile.kind != Kind::Alert || !has_problems);
-    let reasons = view
-        .tiles
-        .iter()
-        .take(SHOWN)
-        .map(|tile| reasons::of(tile, &groups))
-        .collect();
-    let problems = problems(groups);
-    let (state, title) = title(&view, &problems, &Vec::from_iter(muted.unsent()));
+    let problems = problems(groups.clone());
+    let band = problems.first().map(|worst| &worst.cause.id);
+    let row = |tile| Row::of(tile, &details, reasons::of(tile, &groups, band));
+    let shown = view.tiles.iter().take(TILES);
+    let rows: Vec<_> = shown.map(|tile| (tile, row(tile))).collect();
+    let others = others(&problems, &rows);
+    let columns = sections::columns(rows);
+    let (state, title) = title(&view, &problems, muted);
     let without_card = muted.entries.iter().filter(|entry| !entry.is_open);
     Part {
         view,
-        details,
         problems,
+        others,
         muted: without_card.map(|entry| entry.line.clone()).collect(),
-        reasons,
+        columns,
         state,
         title,
     }
@@ -106,7 +109,7 @@ fn state(alert: &FiringGroup) -> State {
 }
 
 /// The title says the worst thing. The page is green only if everything is known.
-fn title(view: &View, problems: &[Problem], unsent: &[Severity]) -> (State, String) {
+fn title(view: &View, problems: &[Problem], muted: &Listing) -> (State, String) {
     let count = |state: State| {
         problems
             .iter()
@@ -135,16 +138,16 @@ fn title(view: &View, problems: &[Problem], unsent: &[Severity]) -> (State, Stri
         .iter()
         .filter(|tile| tile.state > State::Unknown)
         .collect();
+    let unsent = muted.unsent().max();
     match bad.as_slice() {
         [one] => (one.state, format!("Look at {}", short(&one.name))),
         [first, others @ ..] => (
             first.state,
             format!("Look at {} and {} more", short(&first.name), others.len()),
         ),
-        [] if unsent.contains(&Severity::Critical) => {
-            (State::Critical, "A muted alert fires".into())
-        }
-        [] if !unsent.is_empty() => (State::Warning, "A muted alert fires".into()),
+        [] if unsent == Some(Severity::Critical) => (State::Critical, "A muted alert fires".into()),
+        [] if unsent.is_some() => (State::Warning, "A muted alert fires".into()),
+        [] if muted.untold().next().is_some() => (State::Warning, "A new alert is coming".into()),
         [] if !view.delivery.is_empty() => (State::Unknown, "Alerts may be missing".into()),
         [] if view.numbers.is_some()
             || view.tiles.iter().any(|tile| tile.state == State::Unknown) =>
@@ -159,108 +162,35 @@ fn short(name: &str) -> String {
     name.chars().take(LONGEST_NAME).collect()
 }
 
-/// The line of an alert: the place, if it begins with one, and the rest.
-fn place_and_text(alert: &FiringGroup) -> (Option<String>, String) {
-    // The end of a disk's name, such as `…0003`, stays on one line.
-    let line = without_mark(alert).replace('…', "…\u{2060}");
-    match line.split_once(": ") {
-        Some((place, what)) if place.len() <= LONGEST_NAME => {
-            (Some(place.to_owned()), what.to_owned())
-        }
-        _ => (None, line),
-    }
+/// The line of an alert without its mark. The end of a disk's name, such as `…0003`, stays on one
+/// line.
+fn line(alert: &FiringGroup) -> String {
+    without_mark(alert).replace('…', "…\u{2060}")
 }
 
-/// The facts on a tile.
-fn words(tile: &Tile, details: &Details) -> Vec<String> {
-    if tile.is_down() {
-        return vec!["no answer".into()];
-    }
-    if let Some(since) = tile.no_data_since.filter(|_| tile.state == State::Unknown) {
-        return vec![format!("no data since {}", time_of_day(&since))];
-    }
-    if tile.kind == Kind::Alert && tile.state > State::Unknown {
-        return vec!["fires in Prometheus".into()];
-    }
-    if tile.facts.values().all(|value| value.is_nan()) {
-        return vec!["unknown".into()];
-    }
-    let words: Vec<_> = tile
-        .facts
-        .iter()
-        .filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value))
-        .collect();
-    if words.is_empty() && small_words(tile, details).is_empty() {
-        vec![
-            if tile.kind == Kind::Pool {
-                "online"
-            } else {
-                "up"
-            }
-            .into(),
-        ]
-    } else {
-        words
-    }
+/// The first sentence of that line, and the rest.
+fn fault_and_advice(alert: &FiringGroup) -> (String, String) {
+    let line = line(alert);
+    let (fault, advice) = line.split_once(". ").unwrap_or((&line, ""));
+    (fault.to_owned(), advice.to_owned())
 }
 
-/// What a tile shows in small type, so that three rows of tiles fit a touch screen.
-fn small_words(tile: &Tile, details: &Details) -> Vec<String> {
-    if let (Kind::Coverage, Some(share)) = (tile.kind, details.shares.get(&tile.host)) {
-        return [share.count()].into_iter().chain(share.others(1)).collect();
+/// Counts the problems after the worst. It names the first one that no tile shows.
+fn others(problems: &[Problem], rows: &[(&Tile, Row)]) -> String {
+    let others = problems.get(1..).unwrap_or_default();
+    let reasons = || rows.iter().flat_map(|(_, row)| &row.reasons);
+    let has_no_tile = |problem: &&Problem| {
+        let path = Some(page_path(&problem.cause));
+        reasons().all(|reason| reason.path != path)
+    };
+    let first = others.iter().find(has_no_tile);
+    match (
+        first.map(|one| fault_and_advice(&one.cause).0),
+        others.len(),
+    ) {
+        (Some(fault), 1) => format!("Also {fault}"),
+        (Some(fault), count) => format!("Also {fault}, and {} more", count - 1),
+        (None, 1) => "1 more alert, marked below".to_owned(),
+        (None, count) => format!("{count} more alerts, marked below"),
     }
-    match details.read_back.age(tile) {
-        Some(age) if age.is_finite() => vec![format!("read back {} ago", seconds(age))],
-        Some(_) => vec!["never read back".into()],
-        None => details.basics.words(tile),
-    }
-}
-
-fn fact(kind: Kind, fact: Fact, value: f64) -> Option<String> {
-    let what = if kind == Kind::Pool { "disk" } else { "node" };
-    Some(match fact {
-        Fact::Down if value > 0.0 => "one exporter does not answer".into(),
-        Fact::Down => return None,
-        Fact::Tolerated if value.is_nan() => "redundancy unknown".into(),
-        Fact::Tolerated if value < 0.0 && kind == Kind::Pool => "data unavailable".into(),
-        Fact::Tolerated if value < 0.0 => "no quorum".into(),
-        Fact::Tolerated if value < 1.0 => format!("can lose no {what}"),
-        Fact::Tolerated if value < 2.0 => format!("can lose 1 {what}"),
-        Fact::Tolerated => format!("can lose {value:.0} {what}s"),
-        Fact::Used if value.is_nan() => "space unknown".into(),
-        Fact::Used => format!("{:.0}\u{a0}% full", value * 100.0),
-        Fact::DueIn if value.is_nan() => "next backup unknown".into(),
-        Fact::DueIn if value < 0.0 => format!("backup overdue for {}", seconds(-value)),
-        Fact::DueIn => format!("backup due in {}", seconds(value)),
-        Fact::Celsius if value.is_nan() => "temperature unknown".into(),
-        Fact::Celsius => format!("{value:.0}\u{a0}°C"),
-        Fact::WeakPower if value.is_nan() => "power unknown".into(),
-        Fact::WeakPower if value > 0.0 => "power too weak".into(),
-        Fact::WeakPower => "power ok".into(),
-        Fact::NotOnline if value.is_nan() => "state unknown".into(),
-        Fact::NotOnline if value > 0.0 => "not online".into(),
-        Fact::NotOnline => return None,
-        Fact::PartsMissing
-        | Fact::NewestBad
-        | Fact::NotCovered
-        | Fact::MaybeCovered
-        | Fact::NotListed
-        | Fact::Covered
-            if value.is_nan() =>
-        {
-            return None;
-        }
-        Fact::PartsMissing if value < 2.0 => "1\u{a0}part missing".into(),
-        Fact::PartsMissing => format!("{value:.0}\u{a0}parts missing"),
-        Fact::NewestBad => "last backup not good".into(),
-        Fact::NotCovered => format!("{value:.0}\u{a0}not backed up"),
-        Fact::MaybeCovered => format!("{value:.0}\u{a0}unknown"),
-        Fact::Covered => format!("{value:.0}\u{a0}backed up"),
-        Fact::NotListed => "list unreadable".into(),
-    })
-}
-
-/// A number of seconds in the fewest words, on one line.
-fn seconds(value: f64) -> String {
-    span((value * 1000.0) as i64).replace(' ', "\u{a0}")
 }

@@ -14,13 +14,34 @@ function tick() {
   document.body.classList.toggle("lost", lost);
 }
 
+// What a column leaves out, step by step, until the page fits the screen. An upright screen has one column, and scrolls.
+const STEPS = ["no-extras", "no-details", "no-bars", "names", "no-reasons", "faults-only"];
+
+function fit() {
+  const columns = now.querySelectorAll(".column");
+  const leaveOut = (column, count) => { column.className = ["column", ...STEPS.slice(0, count)].join(" "); };
+  if (innerHeight >= innerWidth) return columns.forEach(column => leaveOut(column, 0));
+  // An opened alert pushes the house down, and takes no room from it.
+  const opened = now.querySelectorAll("details[open]");
+  opened.forEach(alert => { alert.open = false; });
+  columns.forEach(column => leaveOut(column, STEPS.length));
+  const least = now.offsetHeight;
+  for (const column of columns) {
+    let count = 0;
+    do leaveOut(column, count); while (now.offsetHeight > least && count++ < STEPS.length);
+  }
+  opened.forEach(alert => { alert.open = true; });
+}
+
 // Opened alerts stay open, but three minutes after the last touch the page is as it was.
 function show(html) {
   const idle = performance.now() - touched > 180000;
   const open = new Map([...now.querySelectorAll("details")].map(alert => [alert.id, alert.open]));
+  const top = idle ? 0 : scrollY;
   now.innerHTML = html;
-  if (idle) return scrollTo(0, 0);
-  for (const alert of now.querySelectorAll("details")) alert.open = open.get(alert.id) ?? alert.open;
+  fit();
+  if (!idle) for (const alert of now.querySelectorAll("details")) alert.open = open.get(alert.id) ?? alert.open;
+  scrollTo(0, top);
 }
 
 async function refresh() {
@@ -39,6 +60,8 @@ async function refresh() {
 }
 
 addEventListener("pointerdown", () => { touched = performance.now(); });
+addEventListener("resize", fit);
+fit();
 setInterval(tick, 1000);
 tick();
 setTimeout(refresh, 15000);

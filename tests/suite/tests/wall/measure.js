@@ -1,0 +1,53 @@
+// Prints a line for each fault of the layout of the walls in the frames. The name of a frame says which tiles must be in sight.
+function texts(page) {
+  const found = [];
+  const walker = page.createTreeWalker(page.body, NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const node = walker.currentNode;
+    if (!node.data.trim() || !node.parentElement.checkVisibility()) continue;
+    const range = page.createRange();
+    range.selectNodeContents(node);
+    for (const box of range.getClientRects()) if (box.width > 0) found.push({ node, box });
+  }
+  return found;
+}
+
+// The box of a letter is a little higher than its line.
+function overlap(one, other) {
+  const across = Math.min(one.right, other.right) - Math.max(one.left, other.left);
+  const down = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top);
+  return across > 1 && down > Math.min(one.height, other.height) / 3;
+}
+
+function* faults(frame) {
+  const page = frame.contentDocument;
+  const all = texts(page);
+  const drawn = [...page.querySelectorAll("progress, svg[role]")].filter(one => one.checkVisibility());
+  if (all.length < 20) yield "the page is almost empty";
+  if (page.documentElement.scrollWidth > frame.width) yield "it scrolls sideways";
+  for (const [number, { node, box }] of all.entries()) {
+    const around = (node.parentElement.closest("section, details, .notes p") ?? page.body).getBoundingClientRect();
+    if (box.left < around.left || box.right > around.right || box.bottom > around.bottom + 1) yield `cut off: ${node.data}`;
+    if (parseFloat(frame.contentWindow.getComputedStyle(node.parentElement).fontSize) < 13) yield `too small: ${node.data}`;
+    for (const other of all.slice(number + 1)) if (other.node !== node && overlap(box, other.box)) yield `${node.data} overlaps ${other.node.data}`;
+    for (const other of drawn) if (overlap(box, other.getBoundingClientRect())) yield `${node.data} overlaps a ${other.localName}`;
+  }
+  if (page.querySelector("details[open]")) return;
+  if (!frame.dataset.sight) {
+    if (new Set([...page.querySelectorAll("section")].map(one => one.offsetLeft)).size !== 1) yield "it has several columns";
+    return;
+  }
+  if (page.documentElement.scrollHeight > frame.height) yield "it scrolls";
+  for (const one of page.querySelectorAll(frame.dataset.sight)) if (!one.checkVisibility()) yield `not in sight: ${one.outerHTML}`;
+}
+
+addEventListener("load", () => {
+  const lines = [];
+  for (const frame of document.querySelectorAll("iframe")) {
+    lines.push(...[...faults(frame)].map(fault => `FAULT ${frame.name}: ${fault}`));
+    for (const alert of frame.contentDocument.querySelectorAll("details")) alert.open = true;
+    lines.push(...[...faults(frame)].map(fault => `FAULT ${frame.name}, opened: ${fault}`), `MEASURED ${frame.name}`);
+  }
+  document.documentElement.innerHTML = "<pre></pre>";
+  document.querySelector("pre").textContent = `\n${lines.join("\n")}\n`;
+});
