@@ -129,7 +129,9 @@ once() { awk 'NF && !seen[$0]++ && ++count <= 1000 { printf "%s%s", (count > 1 ?
 reading() {
   rm -f status
   : >result
+  is_connected=''
   connect || return 1
+  is_connected=1
   if [ -n "$suspects" ]; then read_suspects || return 1; fi
   # shellcheck disable=SC2046 # one argument for each id
   verify --verify-files-percent "$share" --parallel 2 --file-parallelism 2 $(cat snapshots)
@@ -191,12 +193,14 @@ judge() {
       failure="the store is away or refuses us; read the log of the Job"
       return
     fi
+    # kopia loads all blobs of the index at once, and names whichever fails first.
+    if [ -n "$is_connected" ]; then data=${ids:-$error}; else data=index; fi
     # Known damage needs no second reading. kopia's words name files, so they stay in the log.
-    if [ -n "$damage" ] || [ "${ids:-$error}" = "$earlier" ]; then
+    if [ -n "$damage" ] || [ "$data" = "$earlier" ]; then
       damage="the same data has failed in two readings, while the store answered"
       return
     fi
-    earlier=${ids:-$error}
+    earlier=$data
   done
   failure="kopia has failed at other data in each reading; read the log of the Job"
 }
