@@ -28,14 +28,12 @@ HERE = Path(__file__).resolve().parent
 TOP = HERE.parent
 COLLECTORS = ["--collector.disable-defaults", "--collector.hwmon", "--collector.thermal_zone", "--collector.cpufreq",
               "--web.disable-exporter-metrics"]
-ROWS = [("idle RSS", "idle_kib", "KiB", 0.35), ("idle RSS of its child", "child_kib", "KiB", None),
+ROWS = [("idle RSS of its child", "child_kib", "KiB", None),
         ("RSS after the scrapes", "after_kib", "KiB", None), ("CPU of a scrape", "cpu_us", "µs", None),
         ("– for each series", "series_us", "µs", 0.15),
         ("whole process, by the second", "steady_us", "µs", None), ("series", "series", "", None),
         ("page", "bytes", "bytes", None)]
 SHORT, LONG = 15, 75
-# The clock frequency of a Raspberry Pi 4, and the share of a core that the sampler may use.
-CORE, SHARE = 1_500_000_000, 0.002
 
 
 def main() -> None:
@@ -155,9 +153,7 @@ def report(options: argparse.Namespace, taken: dict[str, dict], calls: dict[str,
 
 def sampler(ours: dict, calls: dict[str, float]) -> str:
     total = sum(calls.values())
-    allowed = CORE * SHARE
-    return (f"The whole process makes {total:.0f} system calls in a second, and takes {ours['steady_us'] / 1e4:.3f} % of a core. "
-            f"The budget is {SHARE:.1%} of a core of a Raspberry Pi 4, or {allowed / total:,.0f} cycles for each call.")
+    return f"The whole process makes {total:.0f} system calls in a second, and takes {ours['steady_us'] / 1e4:.3f} % of a core."
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ for each poll, as in `microk8s status`.
 
 The cluster has three nodes in network namespaces (tests/rig/dqlite) and no writes. Both programs poll a voter that is not the leader,
 one after the other. Its CPU time is that of all its threads, without the time that it needs for heartbeats, which is
-measured before. The leader needs more CPU time for itself, and not evenly, so it is measured alternately with and without polls. The
+measured before. The leader is not measured, because its own CPU time varies by more than a poll costs. The
 result is written to docs/performance.md and printed.
 """
 import argparse
@@ -15,7 +15,6 @@ import json
 import os
 import platform
 import resource
-import statistics
 import subprocess
 import tempfile
 import time
@@ -27,7 +26,6 @@ from lib.results import publish
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parent
 RSS_BUDGET_KIB, POLL_BUDGET_MS = 8 * 1024, 0.5
-ROUNDS = 3
 
 
 def main() -> None:
@@ -64,19 +62,7 @@ def measure(cluster: dict, options: argparse.Namespace) -> dict:
     go = client(polled["node"], cluster, options.seconds)
     for one in (ours, go):
         one["node_ms"] = round((one["node_ns"] - idle * one["span"]) / one["polls"] / 1e6, 3)
-    return {"idle_ms": round(idle / 1e6, 2), "ours": ours, "go": go, "leader": leader(cluster, options)}
-
-
-def leader(cluster: dict, options: argparse.Namespace) -> dict:
-    """The CPU time of the leader for a poll: for each round the difference between a period with polls and those around it."""
-    node, client_host = cluster["hosts"][0]["node"], cluster["hosts"][1]
-    idle, polled = [idle_ns(node, options.seconds)], []
-    for _ in range(ROUNDS):
-        polled.append(exporter(node, client_host, options))
-        idle.append(idle_ns(node, options.seconds))
-    costs = [(one["node_ns"] / one["span"] - (before + after) / 2) * one["span"] / one["polls"] / 1e6
-             for one, before, after in zip(polled, idle, idle[1:])]
-    return {"costs_ms": [round(cost, 3) for cost in costs], "idle_ms": round(statistics.median(idle) / 1e6, 2)}
+    return {"idle_ms": round(idle / 1e6, 2), "ours": ours, "go": go}
 
 
 def idle_ns(node: int, seconds: int) -> float:
@@ -150,10 +136,6 @@ def report(options: argparse.Namespace, result: dict) -> str:
     for title, key, unit, budget in rows:
         word = "" if budget is None else f"≤ {budget:,} {unit}: {'met' if ours[key] <= budget else 'NOT MET'}"
         lines.append(f"| {title} | {ours[key]:,} {unit} | {go[key]:,} {unit} | {ours[key] / go[key]:.3f} | {word} |")
-    costs = result["leader"]["costs_ms"]
-    verdict = "none is" if max(costs) <= POLL_BUDGET_MS else "NOT MET: one is"
-    lines += ["", f"The leader takes {result['leader']['idle_ms']} ms/s by itself, unevenly. Measured in turn with and without "
-                  f"polls, a poll made a difference of {', '.join(map(str, costs))} ms: {verdict} above {POLL_BUDGET_MS} ms."]
     return "\n".join(lines) + "\n"
 
 

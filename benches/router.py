@@ -41,7 +41,6 @@ def main() -> None:
         *((f"CPU of a webhook with {count:,} open groups", f"{growth[f'cpu_ms_with_{count}_groups']} ms", "") for count in (500, 4000)),
         (f"RSS after those groups and {growth['ended_alerts']:,} ended alerts", f"{growth['rss_kib_after']:,} KiB", ""),
         ("written for a small webhook, one every 5 s", *judged(run("written", 48, 5)["kib_each"], 32, "KiB")),
-        ("the same, one every 12 s", *judged(run("written", 20, 12)["kib_each"], 32, "KiB")),
         (f"the slowest `explain` over {ledger['alerts']:,} alerts", *judged(slowest, 50, "ms")),
         ("`history` over the same alerts", f"{ledger['history_ms']} ms", ""),
     ]

@@ -5,6 +5,10 @@
 
 Each folder is a chart of the stack with its subcharts. Needs root and python3-yaml. It fails if the values drop a series that a rule,
 a dashboard or the router selects. The result is written to docs/performance.md and printed.
+
+--check runs only that check, in about a minute for each chart after the node's start. The check includes the rules and dashboards of other
+distributions than MicroK8s. A family of the API server, the kubelet or node_exporter that is selected but not on the pages gets one
+made-up series. A selector without a job may lose the API server's series in the job `kubelet`, and the reverse, because these are copies.
 """
 
 import argparse

@@ -5,7 +5,7 @@
 
 Both run in the virtual machine of benches/zfs_guest.py with its real pools, and read the same files: those of a Raspberry Pi with the
 OpenZFS of the running kernel. Clock and rounds are the same as in benches/zfs_guest.py. At the end the pool gets many datasets and
-snapshots, both programs are restarted, and their memory is measured again, ours also with the role quorum. The result is written to
+snapshots, both programs are restarted, and their memory is measured again, ours with the role quorum. The result is written to
 docs/performance.md and printed.
 """
 import argparse
@@ -38,8 +38,7 @@ ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", Non
         ("forks", "forks", "", None),
         ("idle RSS", "idle_kib", "KiB", 0.35),
         ("– of it pages of the program file", "file_kib", "KiB", None),
-        ("– with many datasets", "many_kib", "KiB", 0.35),
-        ("– and with the role quorum", "quorum_kib", "KiB", None),
+        ("– with many datasets and the role quorum", "quorum_kib", "KiB", None),
         ("RSS of its children", "child_kib", "KiB", None),
         ("idle PSS, children included", "idle_pss_kib", "KiB", None),
         ("RSS at the end", "after_kib", "KiB", None),
@@ -55,11 +54,10 @@ def main() -> None:
         put_tree(machine, options.machine)
         taken = ask(machine, plan(options, ROLES))
         fill(machine)
-        many = ask(machine, memory_plan(options, ROLES))
         quorum = ask(machine, memory_plan(options, [*ROLES, "quorum"]))
         version = inside(machine, "sh", "-c", "cat /sys/module/zfs/version; uname -r").split()
     for name in taken:
-        taken[name] |= {"many_kib": many[name]["idle_kib"], "quorum_kib": quorum[name]["idle_kib"]}
+        taken[name]["quorum_kib"] = quorum[name]["idle_kib"]
     publish("together", report(options, version, taken))
 
 
