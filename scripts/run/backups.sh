@@ -11,7 +11,7 @@ back_up_documents() {
   (umask 077; echo demo >"$state/restic-password")
   "${restic[@]}" init
   for hours in 35 11; do
-    tar --create docs/*.md |
+    seq 500000 |
       "${restic[@]}" backup --host odin --stdin --stdin-filename documents.tar --time "$(date -d "$hours hours ago" '+%F %T')"
     # restic stores when a backup began. The time of its file says when it ended.
     find "$srv/restic/snapshots" -type f -mmin -60 -exec touch -d "$hours hours ago 4 minutes" {} +
@@ -40,7 +40,7 @@ record_run() { # TARGET EVENT PROGRAM HOURS_AGO SECONDS
 
 back_up() {
   say "Getting restic, if it is not in $GJALLARHORN_CACHE yet, and making backups."
-  back_up_documents >"$state/restic.log" 2>&1
+  back_up_documents >/dev/null
   back_up_databases
   record_run photos backup rsync 100 2460
   record_run photos verify rsync-verify 76 840

@@ -157,6 +157,9 @@ def recorded_files(state: str, wanted: str) -> dict[str, bytes]:
             age = 0 if "@" in name else 365 * DAY
             content = with_large_dataset(with_later_times(content, recorded, seconds - age), name)
         elif kind == "pool_stats":
+            # Two disks change places, so that the one that `disk-gone` has lost does not come back.
+            if state == "exhausted":
+                content = re.sub(rb"(?<=5000c500a000000)[23]", lambda digit: b"3" if digit[0] == b"2" else b"2", content)
             content = with_large_pool(with_later_times(content, recorded, seconds), name)
         files[with_later_names(path.encode(), seconds).decode()] = with_later_names(content, seconds)
     return files
