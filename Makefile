@@ -1,5 +1,5 @@
 # Each verb is one script; `make help` lists them.
-.PHONY: help run demo test test-system prove bench lint docs deb images sbom package push release
+.PHONY: help run demo test test-system prove bench lint docs pictures deb images sbom package push release
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /\1	/p' Makefile | expand -t 14
@@ -27,6 +27,9 @@ lint: ## formatting, clippy, cargo-deny, ruff, mypy, shellcheck, actionlint
 
 docs: ## the manual as a site with search, in target/manual/site
 	@scripts/docs.sh
+
+pictures: ## the pictures in docs/images, from the recorded house
+	@scripts/pictures.sh
 
 deb: ## static programs and Debian packages for amd64 and arm64, in dist (ARCH=arm64 for one)
 	@PARTS=deb scripts/package.sh $(ARCH)

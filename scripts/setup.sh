@@ -8,6 +8,7 @@
 #   lists   apt's lists, so that Prometheus and Alertmanager can be unpacked into the cache; they are never installed
 #   house   Python, which makes the recorded machines of `make run INCIDENT=1`
 #   browser Chromium, and the fonts of a phone
+#   pictures  pngquant, which makes the pictures of the manual small
 #   peers   the lists, and what the tests with real programs need, such as rsync and borg
 #   guest   a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
@@ -37,6 +38,7 @@ needs() {
       printf '%s\n' 'chromium chromium' '/usr/share/doc/fonts-roboto-unhinted fonts-roboto-unhinted' \
         '/usr/share/doc/fonts-dejavu-core fonts-dejavu-core' '/usr/share/doc/fonts-noto-color-emoji fonts-noto-color-emoji'
       ;;
+    pictures) echo 'pngquant pngquant' ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \
         'rsync rsync' 'borg borgbackup'

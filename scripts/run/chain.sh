@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# chain.sh: functions to start and stop exporter, Prometheus, Alertmanager and router. Sourced by run.sh and demo.sh.
+# chain.sh: functions to start and stop exporter, Prometheus, Alertmanager and router. Sourced by run.sh, demo.sh and pictures.sh.
 #
 # State, logs, the token and the configuration are in .state/run. Every program is a child of this shell and always ends with it.
 #
@@ -61,14 +61,24 @@ broken() { # NAME: shows the end of its log and exits
   exit 1
 }
 
-stop_all() {
-  local pid
-  trap - EXIT INT TERM
+stop() { # PATTERN: ends the programs whose names match
+  local pid pids=()
   for pid in "${!part_of[@]}"; do
+    # shellcheck disable=SC2053 # a pattern
+    [[ ${part_of[$pid]} == $1 ]] || continue
+    pids+=("$pid")
     # The leader of etcd would wait for a successor, and the next run deletes its data.
     if [[ ${part_of[$pid]} == etcd-* ]]; then kill -KILL "$pid"; else kill "$pid"; fi || true
   done 2>/dev/null
-  for pid in "${!part_of[@]}"; do wait "$pid" || true; done 2>/dev/null
+  for pid in "${pids[@]}"; do
+    wait "$pid" || true
+    unset "part_of[$pid]"
+  done 2>/dev/null
+}
+
+stop_all() {
+  trap - EXIT INT TERM
+  stop '*'
 }
 
 # Waits until a program ends or Ctrl-C is pressed.
@@ -118,9 +128,10 @@ scrape() { # HOST ADDRESS
   printf -- "- {targets: ['%s:19134'], labels: {instance: '%s'}}\n" "$2" "$1" >>"$state/exporters.yml"
 }
 
-# The rules that `setup` gives a new Prometheus: the settings of the package, with the rules about hosts switched on.
+# The rules that `setup` gives a new Prometheus: the settings of the package, with the rules about hosts switched on. The variable
+# `more_settings` can name a file to append.
 rules() {
-  sed 's/^# other_exporters: /other_exporters: /' deploy/debian/alerts.yaml >"$state/alerts.yaml"
+  sed 's/^# other_exporters: /other_exporters: /' deploy/debian/alerts.yaml ${more_settings:+"$more_settings"} >"$state/alerts.yaml"
   "$programs/gjallarhorn-router" alerts apply --config /dev/null --settings "$state/alerts.yaml" "$state/rules" >"$state/rules.log" 2>&1 ||
     broken rules
 }
@@ -137,9 +148,13 @@ chain() { # HOST INTERVAL WAIT GROUP_INTERVAL REPEAT SETTLE RESEND
   start alertmanager tests/rig/peers/peer.sh alertmanager --config.file="$state/alertmanager.yml" \
     --storage.path="$state/alertmanager" --web.listen-address="$here:19093" --cluster.listen-address=
   ready alertmanager "$here:19093" /-/ready
+  prometheus "$7"
+}
+
+prometheus() { # RESEND
   start prometheus tests/rig/peers/peer.sh prometheus --config.file="$state/prometheus.yml" \
     --storage.tsdb.path="$state/prometheus" --web.listen-address="$here:19090" \
-    --rules.alert.resend-delay="$7"
+    --rules.alert.resend-delay="$1"
   ready prometheus "$here:19090" /-/ready
 }
 

@@ -51,13 +51,15 @@ quorum() {
   start machines scripts/run/house/machines.py run "$state/machines" "${urls[@]}"
 }
 
+server() { host_exporter odin odin.yml zfs smart backup host; }
+
 house() {
   local host
   machines create
   cc -shared -fPIC -o "$state/space.so" scripts/run/house/space.c -ldl
   back_up
   quorum
-  host_exporter odin odin.yml zfs smart backup host
+  server
   for host in "${voters[@]}"; do host_exporter "$host" pi.yml pi node quorum host; done
   for host in "${workers[@]}"; do host_exporter "$host" pi.yml pi node host; done
   for host in odin "${voters[@]}" "${workers[@]}"; do ready "$host" "$(address_of "$host"):19134" /-/ready; done
