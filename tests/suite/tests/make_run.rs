@@ -1,6 +1,6 @@
-//! `make run` with the recorded house, which is the first thing that a newcomer sees.
+//! The README and `make run` with the recorded house: the first things that a newcomer sees.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::env::consts::ARCH;
 use std::fs;
 use std::time::Duration;
@@ -11,6 +11,7 @@ use gjallarhorn_rig::peer::Package;
 use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
+use gjallarhorn_suite::tree;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -228,6 +229,56 @@ fn the_recordings_are_as_old_on_any_date() -> Result<()> {
         for days in [-400, 2000] {
             assert_eq!(dates_of_odin(days, state)?, today, "in {days} days");
         }
+    }
+    Ok(())
+}
+
+/// The marks of the severities with which a test of the rules expects this summary.
+fn marks_of(summary: &str) -> Result<BTreeSet<&'static str>> {
+    let folder = checkout().join("rules/tests");
+    let mut marks = BTreeSet::new();
+    for file in tree::files(&folder, ".yaml")? {
+        let text = tree::read(&folder.join(file))?;
+        if !text.contains(summary) {
+            continue;
+        }
+        let file: Value = yaml_serde::from_str(&text)?;
+        let list = |value: &Value, key: &str| value[key].as_array().cloned().unwrap_or_default();
+        let alerts = list(&file, "tests")
+            .into_iter()
+            .flat_map(|test| list(&test, "alert_rule_test"))
+            .flat_map(|moment| list(&moment, "exp_alerts"));
+        // The summary may be below a merge key.
+        let pair = format!("\"summary\":{}", Value::from(summary));
+        for alert in alerts.filter(|alert| alert.to_string().contains(&pair)) {
+            marks.insert(match alert["exp_labels"]["severity"].as_str() {
+                Some("critical") => "🔴",
+                Some("warning") => "🟠",
+                _ => "🔵",
+            });
+        }
+    }
+    Ok(marks)
+}
+
+#[test]
+fn each_line_of_a_lock_screen_in_the_readme_is_one_that_the_rules_write() -> Result<()> {
+    let readme = tree::read(&checkout().join("README.md"))?;
+    let (_, table) = readme
+        .split_once("lock screen says |\n|---|---|\n")
+        .context("no table")?;
+    let rows: Vec<_> = table.lines().take_while(|row| !row.is_empty()).collect();
+    assert!(!rows.is_empty());
+    for row in rows {
+        let (_, line) = row
+            .trim_end_matches(" |")
+            .split_once(" | ")
+            .context("two cells")?;
+        let (mark, summary) = line.split_once(' ').context("a mark")?;
+        assert!(
+            marks_of(summary)?.contains(mark),
+            "rules/tests does not expect: {line}"
+        );
     }
     Ok(())
 }
