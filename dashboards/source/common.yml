@@ -56,12 +56,23 @@ terms:
   left_over: "%1 unless on (%2) @scraped(%1)"
   unanswered: "%1 and on (job, instance) up == 0"
   scraped: "%1 and on (job, instance) up == 1"
+  # What a house has: the series of the selector %1 of the last day.
+  had: last_over_time(%1[1d])
+  # The same for a part that the sources %2 read, also where they have failed for longer.
+  had_or_fails: '@had(%1) or gjallarhorn_source_state{@host,source=~"%2",state!~"ok|absent|unsupported"} == 1'
+  # -1 if exporters answer, and none has the roles %1.
+  unused: >-
+    -1 * group(@running(.*))
+    unless on () (@had(gjallarhorn_role_expected{role=~"%1"}) == 1 or up{job=~".*gjallarhorn-exporter.*"} == 0)
   scrapes: up{job=~".*gjallarhorn-exporter.*|.*node.*"}
   responds: "@scrapes or 0 * group by (job, instance) (@down(.*))"
   others_down: 3 * group by (instance, what) (label_join(%1 == 0, "what", "", "job"))
 
   # The series %1 without those of nodes that are a cluster of their own.
   joined: '%1 unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}'
+
+  # Those of the series %1 that are about a cluster of Kubernetes. An etcd may have none.
+  has_kubernetes: '@had(%1{@,backend="dqlite"}) or @had(%1{@}) and on (cluster) @had(quorum_kubernetes_info)'
 
   # Alerts. The rule files of earlier releases have no `gjallarhorn:alert:state`; then no alert is shown as "no data".
 
@@ -79,17 +90,23 @@ terms:
     or gjallarhorn:alert:state{@host,alert_state=~"fault|no_data",severity=~"critical|warning"}
     unless ignoring (alertstate, rules, alert_id, alert_group, alert_state) ALERTS{alertstate="firing"}
   ranked: >-
-    label_join(6 * @without_data(critical) or 4 * @without_data(.*), "was", "", "severity")
-    or ignoring (was) (7 * @firing(critical) or 5 * @firing(warning) or 3 * @firing(.*))
-    or ignoring (was) 2 * group without () (@pending)
+    6 * @without_data(critical) or 4 * @without_data(.*) or 7 * @firing(critical) or 5 * @firing(warning) or 3 * @firing(.*)
+    or 2 * group without () (@pending)
+  # For each device that an alert may name, the label `at`: its mount point, or else its own name.
+  mounted_at: >-
+    topk by (instance, device) (1, label_join(host_filesystem_size_bytes ^ 0, "at", "", "mountpoint"))
+    or on (instance, device) label_join(group by (instance, device) (ALERTS or gjallarhorn:alert:state), "at", "", "device")
   placed: >-
     label_join(
-      %1, "where", " ", "instance", "ups", "pool", "device", "mountpoint", "namespace", "name", "app", "pod", "persistentvolumeclaim",
+      label_replace(%1 * on (instance, device) group_left (at) @mounted_at, "at", "$1", "mountpoint", "(.+)"),
+      "where", " ", "instance", "ups", "pool", "at", "namespace", "name", "app", "pod", "persistentvolumeclaim",
       "cronjob", "target", "item", "role", "source", "check", "node", "cluster"
     )
+  # Without an alert, there is one row with the state %1, or else "no data".
   alerts: >-
-    max by (alertname, alert, cluster, where, was) (label_join(@placed(@ranked), "alert", "", "alertname"))
-    or on () label_replace(0 * group(@proven) unless on () @gaps(.*), "alert", "-", "", "")
+    max by (alertname, alert, cluster, where, severity) (label_join(@placed(@ranked), "alert", "", "alertname"))
+    or on () label_replace(%1, "alert", "No alert fires", "", "")
+    or on () label_replace(vector(4), "alert", "Not all is seen", "", "")
 
   # Hosts, from the host role or else from node_exporter.
 
@@ -106,17 +123,17 @@ terms:
     or on (instance)
     (node_memory_MemAvailable_bytes + clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or node_memory_MemAvailable_bytes)
     / @scraped(node_memory_MemTotal_bytes)
-  # The free part of each file system: of the series that end in %1 and %2.
-  disk_free: >-
-    min by (instance, mountpoint) (
-      @scraped(host_filesystem_%1) / host_filesystem_%2
-      or on (instance) @scraped(node_filesystem_%1{mountpoint="/"}) / (node_filesystem_%2 > 0)
+  # The used part of each file system.
+  disk_used: >-
+    1 - min by (instance, mountpoint) (
+      @scraped(host_filesystem_avail_bytes) / host_filesystem_size_bytes
+      or on (instance) @scraped(node_filesystem_avail_bytes{mountpoint="/"}) / (node_filesystem_size_bytes > 0)
     )
 
   # Hosts, from the host role alone.
 
   cpu: >-
-    sum by (instance) (rate(host_cpu_seconds_total{@,mode=~"%1"}[%2])) / sum by (instance) (rate(host_cpu_seconds_total{@}[%2]))
+    sum by (instance) (rate(host_cpu_seconds_total{@host,mode=~"%1"}[%2])) / sum by (instance) (rate(host_cpu_seconds_total{@host}[%2]))
   load: max by (instance) (host_load{@} / host_cpus)
   memory_used: max by (instance) (1 - host_memory_usable_bytes{@} / host_memory_size_bytes)
   space_used: max by (instance, mountpoint) (1 - host_filesystem_avail_bytes{@} / host_filesystem_size_bytes)
@@ -133,7 +150,11 @@ terms:
       0 * (zfs_pool_state{%1,state="online"} == 1)
       or 2 * (zfs_pool_state{%1,state="degraded"} == 1)
       or 5 * (zfs_pool_state{%1,state="suspended"} == 1)
-      or 6 * (zfs_pool_state{%1,state!~"online|degraded|suspended"} == 1)
+      or 6 * (zfs_pool_state{%1,state="unavail"} == 1)
+      or 7 * (zfs_pool_state{%1,state="faulted"} == 1)
+      or 8 * (zfs_pool_state{%1,state="offline"} == 1)
+      or 9 * (zfs_pool_state{%1,state="removed"} == 1)
+      or 10 * (zfs_pool_state{%1,state!~"online|degraded|suspended"} == 1)
       or 3 * ((zfs_pool_stalled_seconds{%1} or zfs_pool_txg_syncing_seconds{%1}) > bool 60 > 0)
       or 1 + 0 * zfs_pool_removed_timestamp_seconds{%1} and zfs_pool_imported == 0
       or 4 + (zfs_pool_imported{%1} == 0) unless zfs_pool_removed_timestamp_seconds
@@ -177,6 +198,17 @@ terms:
   # Per second, of the series %1 by the labels %2.
   disk_rate: sum by (%2) (rate(%1[10m]))
   overdue: backup_deadline_timestamp_seconds{%1} < time() unless backup_paused == 1
+  # The seconds since the times %1, or -1 for never.
+  age: clamp_min(time() - (%1 > 0), 0) or %1 - 1
+  # How much of the time from the newest good backup to its deadline has passed.
+  age_used: >-
+    max by (instance, target, item) (clamp(
+      (time() - (backup_last_success_timestamp_seconds{%1} > 0)) / (backup_deadline_timestamp_seconds - backup_last_success_timestamp_seconds),
+      0, 1
+    ))
+  # The backups that should have these values: one that is made by hand has no deadline, and one that never succeeded has no age.
+  scheduled: "@had(backup_deadline_timestamp_seconds{%1})"
+  succeeded: "@had(backup_last_success_timestamp_seconds{%1}) > 0"
   # The first reading of a repository can take minutes. The lists of claims and datasets are no backups.
   backup_gaps: >-
     (@gaps(backup) or gjallarhorn_source_blocked_seconds{@host,role="backup"} unless gjallarhorn_source_up)

@@ -7,20 +7,20 @@ variables:
   - {label: instance, of: host_memory_size_bytes}
 
 rows:
-  - row: Now
-    panels:
+  - panels:
       - kind: stat
         title: Problems
         about: >-
-          A file system is gone if /etc/fstab lists it and it is not mounted, or if it gives I/O errors. Space and memory are low
-          if the rules of their alerts say so.
+          File systems that /etc/fstab lists and that are not mounted, and those that give I/O errors or became read-only. Space and memory
+          are low if the rules of their alerts say so.
         steps: [green, orange 1]
         ask:
-          - expr: >-
-              count(host_filesystem_mounted{@} == 0 or host_filesystem_broken{@}) or 0 * count(host_root_filesystem_info{@})
-            legend: Disks gone
+          - expr: count(host_filesystem_mounted{@} == 0) or 0 * count(host_root_filesystem_info{@})
+            legend: Not mounted
             steps: [green, red 1]
-          - {expr: "sum(host_filesystem_became_readonly{@})", legend: Disks read-only, steps: [green, red 1]}
+          - expr: sum(max by (instance, mountpoint) (host_filesystem_broken{@} or host_filesystem_became_readonly{@}))
+            legend: Broken or read-only
+            steps: [green, red 1]
           - {expr: "count(@disk_at_fault(HostDiskFull|HostDiskFilling)) or @judged(count(@space_used))", legend: Disks low on space}
           - {expr: "count(@at_fault(HostMemoryLow)) or @judged(count(@memory_used))", legend: Hosts low on memory}
       - kind: table
@@ -28,7 +28,7 @@ rows:
         about: >-
           The CPU is the mean of ten minutes. Above a load of 1 per CPU, programs wait for a CPU or a disk. ZFS' cache counts as free memory.
           A virtual machine has no temperature.
-        size: [24, 7]
+        size: [24, 9]
         by: [instance]
         known: "host_memory_size_bytes{@}"
         ask:
@@ -37,27 +37,24 @@ rows:
           - {expr: "@memory_used"}
           - {expr: "max by (instance) (host_memory_size_bytes{@})"}
           - {expr: "topk by (instance) (1, @space_used)"}
-          - {expr: "max by (instance) (host_cpu_temperature_celsius{@})"}
+          - {expr: "max by (instance) (host_cpu_temperature_celsius{@})", has: "@had(host_cpu_temperature_celsius{@})"}
           - {expr: "min by (instance) (host_boot_age_seconds{@})"}
         columns:
           - {of: instance, as: Host}
-          - {of: A, as: CPU, unit: percentunit}
-          - {of: C, as: RAM used, unit: percentunit}
-          - {of: D, as: RAM, unit: bytes}
+          - {of: A, as: CPU, bar: true}
+          - {of: B, as: Load per CPU, decimals: 1}
+          - {of: C, as: RAM used, bar: true}
+          - {of: D, as: RAM, unit: bytes, decimals: 0}
+          - {of: E, as: Disk used, bar: true}
           - {of: mountpoint, as: Fullest disk, fits: 16}
-          - {of: E, as: Used there, unit: percentunit}
-          - {of: B, as: Load per CPU}
           - {of: F, as: Temperature, unit: celsius}
-          - {of: G, as: Up for, unit: s}
-
-  - row: Space
-    panels:
+          - {of: G, as: Up for, unit: dtdurations}
       - kind: table
         title: File systems
         about: >-
           "In a day" and "In a week" are how much the data has grown. "Full in" continues the last week, or the last day until there is a
-          week of data. The pools of ZFS are on their own dashboard.
-        size: [24, 9]
+          week of data. A dash means that there is not enough data yet. The pools of ZFS are on their own dashboard.
+        size: [24, 10]
         by: [instance, mountpoint]
         known: "host_filesystem_size_bytes{@}"
         ask:
@@ -72,23 +69,26 @@ rows:
               or @disk_at_fault(HostInodesLow)
               or @judged(@space_used)
           - {expr: "@space_used"}
-          - {expr: "@space_left"}
-          - {expr: "@grown(1d)"}
-          - {expr: "@grown(7d)"}
-          - {expr: "clamp_max(ceil(@space_left / clamp_min(@grown(7d) / 7 or @grown(1d), 1)), 365)"}
-          - {expr: "@inodes_used"}
+          - {expr: "max by (instance, mountpoint) (host_filesystem_size_bytes{@})"}
+          - {expr: "@grown(1d)", has: "@space_left(offset 1d)"}
+          - {expr: "@grown(7d)", has: "@space_left(offset 7d)"}
+          - {expr: "clamp_max(ceil(@space_left / clamp_min(@grown(7d) / 7 or @grown(1d), 1)), 365)", has: "@space_left(offset 1d)"}
+          - {expr: "@inodes_used", has: "@had(host_filesystem_files{@})"}
         columns:
           - of: A
             as: State
-            words: {0: ok green, 1: few inodes orange, 2: low orange, 3: full red, 4: read-only red, 5: unmounted red, 6: I/O errors red}
+            words: {0: ok green, 1: few inodes orange, 2: low orange, 3: full red, 4: read-only red, 5: not mounted red, 6: I/O errors red}
           - {of: instance, as: Host}
           - {of: mountpoint, as: Mounted at, fits: 16}
-          - {of: B, as: Used, unit: percentunit}
-          - {of: C, as: Free, unit: bytes}
+          - {of: B, as: Used, bar: true}
+          - {of: C, as: Size, unit: bytes}
           - {of: D, as: In a day, unit: bytes}
           - {of: E, as: In a week, unit: bytes}
-          - {of: F, as: Full in, unit: "suffix: days", words: {365: over a year text}}
+          - {of: F, as: Full in, unit: "suffix: days", words: {1: 1 day text, 365: over a year text}}
           - {of: G, as: Inodes used, unit: percentunit}
+
+  - row: Space
+    panels:
       - kind: lines
         title: Space used
         about: What is reserved for root counts as used.

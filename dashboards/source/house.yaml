@@ -1,15 +1,16 @@
 title: "Gjallarhorn: the whole house"
 uid: gjallarhorn-house
-about: What is wrong first, then the state of everything else. It always shows everything, and can be read on a phone.
+about: How is the house? The worst alerts, and all hosts, pools and backups. It always shows everything, and can be read on a phone.
 role: ".*"
 others: up{job!~".*gjallarhorn-exporter.*"}
 span: 24h
+exporters_after: 6
 
 rows:
-  - row: What is wrong
-    panels:
+  - panels:
       - kind: stat
         title: The house
+        size: [5, 4]
         about: >-
           The most severe alert that fires. Gjallarhorn's alert Watchdog fires all the time; without it, alerts do not work. "All is well"
           also needs the rules of 0.3.0 or later, and data from every target of Prometheus.
@@ -32,25 +33,77 @@ rows:
       - kind: table
         title: Alerts
         about: >-
-          The most severe first, silenced ones too. "no data" is an alert whose fault can be neither seen nor ruled out now. "pending" has
-          not lasted long enough.
-        size: [24, 10]
-        ask: [{expr: "@alerts"}]
+          The most severe first, silenced ones too. Scroll for more than three. "no data" is an alert whose fault can be neither seen nor
+          ruled out now. "pending" has not lasted long enough.
+        size: [19, 4]
+        no_header: true
+        ask: [{expr: "@alerts(0 * group(@proven) unless on () @gaps(.*))"}]
         columns:
           - of: A
             as: State
             words: {0: none green, 2: pending yellow, 3: info blue, 4: no data grey, 5: warning orange, 6: no data grey, 7: critical red}
           - {of: alert, as: Alert, fits: 19}
           - {of: where, as: Where, fits: 10}
-          - {of: was, as: Last seen as}
-          - {of: alertname, as: What is wrong, fits: 105, runbooks: true}
+          - {of: alertname, as: What is wrong, fits: 86, runbooks: true}
+      - kind: table
+        title: Hosts
+        about: >-
+          Whether its exporters respond, and what the alerts about hosts see. A grey "responds" means that the rules or the role host do not
+          say whether it is healthy. The CPU is the mean of ten minutes, and needs that role. ZFS' cache counts as free memory.
+        size: [18, 9]
+        by: [instance]
+        rows: "@responds"
+        ask:
+          - expr: >-
+              10 + (max by (instance) (@responds) == 0)
+              or 9 * @at_fault(HostDiskFull)
+              or 8 * @at_fault(HostDiskMissing) and on (instance) host_filesystem_broken
+              or 7 * @at_fault(HostDiskMissing)
+              or 6 * @at_fault(HostDiskReadOnly)
+              or 5 * @at_fault(HostDiskFilling|HostInodesLow)
+              or 4 * @at_fault(HostMemoryLow|HostOutOfMemory)
+              or 3 * @at_fault(HostTooHot|PiTooHot)
+              or 2 + (min by (instance) (@responds) == 0)
+              or 0 * group by (instance) (@scrapes) and on () @proven unless on (instance) @unread(host)
+              or group by (instance) (@scrapes)
+          - {expr: "topk by (instance) (1, @disk_used)"}
+          - {expr: "1 - min by (instance) (@memory_free)"}
+          - expr: "@cpu(user|system; 10m) and on (instance) @scraped(host_cpus)"
+            has: '@had(gjallarhorn_role_expected{role="host"}) == 1'
+          - expr: >-
+              max by (instance) (@scraped(host_cpu_temperature_celsius))
+              or max by (instance) (@scraped(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+              or max by (instance) (@scraped(node_hwmon_temp_celsius) and (node_hwmon_temp_crit_celsius > 40) < 130)
+            has: "@had(host_cpu_temperature_celsius) or @had(rpi_temperature_celsius) or (@had(node_hwmon_temp_crit_celsius) > 40) < 130"
+          - {expr: "min by (instance) (@scraped(host_boot_age_seconds) or on (instance) time() - @scraped(node_boot_time_seconds))"}
+        columns:
+          - of: A
+            as: State
+            words:
+              {0: up green, 1: responds grey, 2: partly up orange, 3: too hot orange, 4: RAM low orange, 5: disk low orange,
+               6: read-only orange, 7: not mounted orange, 8: I/O errors orange, 9: disk full red, 10: no answer red}
+          - {of: instance, as: Host}
+          - {of: D, as: CPU, bar: true}
+          - {of: C, as: RAM used, bar: true}
+          - {of: B, as: Disk used, bar: true}
+          - {of: mountpoint, as: Fullest disk, fits: 16}
+          - {of: E, as: Temp., unit: celsius}
+          - {of: F, as: Up for, unit: dtdurations}
       - kind: stat
-        title: Storage
-        about: How many of each. A disk fails if ZFS has lost it, if SMART says so, or if ext4 found errors on it within a day.
-        size: [12, 3]
+        title: Cluster and services
+        about: >-
+          Only what this house has. A disk fails if ZFS has lost it, if SMART says so, or if ext4 found errors on it within a day. Nodes
+          and apps are as Kubernetes sees them, "Not applied" as Flux or Argo CD does. The gateway, the internet and DNS work if one of
+          their targets answers. The time on battery is the estimate of the UPS.
+        size: [6, 9]
         steps: [green, red 1]
         ask:
-          - {expr: "sum(@pool_state(@host) > bool 0)", legend: Pools not online, gaps: "@pool_gaps(@host; zfs_pool_state)"}
+          - expr: max by (cluster) (quorum_failures_tolerable)
+            legend: "Cluster {{cluster}} can lose"
+            each: [cluster, quorum_voters, quorum]
+            unit: "suffix: nodes"
+            steps: [red, green 1]
+            words: {0: no node red, 1: 1 node green}
           - expr: >-
               sum(max by (instance) (
                 label_replace(sum by (instance) (zfs_pool_damaged_leaves), "from", "zfs", "", "")
@@ -64,18 +117,16 @@ rows:
             gaps: >-
               @down(zfs|smart|house) or @role_missing(zfs|smart|house) or @unread(zfs|smart) or @unread(house; ext4)
               or @pool_lacks(@host; zfs_pool_damaged_leaves) or @silent(smartctl_device_smart_status)
-          - expr: count(@overdue(@host)) or 0 * count(backup_deadline_timestamp_seconds)
-            legend: Backups overdue
-            gaps: "@backup_gaps(@host)"
-      - kind: stat
-        title: Services
-        about: How many of each. What is not monitored has no data.
-        size: [12, 3]
-        steps: [green, red 1]
-        ask:
+            has: >-
+              @had(zfs_pool_expected) or @had(smartctl_device_smart_status) or @had(house_filesystem_errors)
+              or @had(gjallarhorn_role_expected{role="smart"}) == 1
           - expr: count(group by (instance) (@down(.*))) or 0 * group(@active(.*))
             legend: Exporters down
             gaps: "@down(.*)"
+          - expr: sum(1 - kube_node_status_condition{condition="Ready",status="true"})
+            legend: Nodes not ready
+            gaps: &kubernetes '@silent(kube_node_status_condition{condition="Ready",status="true"})'
+            has: &has_kubernetes '@had(kube_node_status_condition{condition="Ready",status="true"}) or up{job=~".*kube-state-metrics.*"}'
           - expr: >-
               count(
                 kube_deployment_status_replicas_available == 0 and kube_deployment_spec_replicas > 0
@@ -83,74 +134,50 @@ rows:
               )
               or 0 * count(kube_deployment_spec_replicas)
             legend: Apps down
-            gaps: &kubernetes '@silent(kube_node_status_condition{condition="Ready",status="true"})'
-          - {expr: 'sum(house_probe_success{layer="web"} == bool 0)', legend: Websites down, gaps: "@gaps(house; websites)"}
-
-  - row: Hosts
-    panels:
-      - kind: table
-        title: Hosts
-        about: >-
-          Whether its exporters respond, and what the alerts about hosts see. A grey "responds" means that the rules or the role host do not
-          say whether it is healthy. ZFS' cache counts as free memory. Of node_exporter's sensors, only those with a limit count.
-        size: [24, 9]
-        by: [instance]
-        rows: "@responds"
-        ask:
+            gaps: *kubernetes
+            has: *has_kubernetes
           - expr: >-
-              9 + (max by (instance) (@responds) == 0)
-              or 8 * @at_fault(HostDiskFull)
-              or 7 * @at_fault(HostDiskMissing)
-              or 6 * @at_fault(HostDiskReadOnly)
-              or 5 * @at_fault(HostDiskFilling|HostInodesLow)
-              or 4 * @at_fault(HostMemoryLow|HostOutOfMemory)
-              or 3 * @at_fault(HostTooHot|PiTooHot)
-              or 2 + (min by (instance) (@responds) == 0)
-              or 0 * group by (instance) (@scrapes) and on () @proven unless on (instance) @unread(host)
-              or group by (instance) (@scrapes)
-          - {expr: "bottomk by (instance) (1, @disk_free(avail_bytes; size_bytes))"}
-          - {expr: "min by (instance) (@memory_free)"}
-          - {expr: "min by (instance) (@disk_free(files_free; files))"}
-          - {expr: "max by (instance) (@scraped(host_load) or @scraped(node_load5))"}
-          - expr: >-
-              max by (instance) (
-                @scraped(node_hwmon_temp_celsius) and (node_hwmon_temp_crit_celsius > 40) < 130 or @scraped(rpi_temperature_celsius)
-                or @scraped(host_cpu_temperature_celsius)
+              count(
+                flux_resource_info{ready="False",suspended!="True"}
+                or gotk_resource_info{ready="False",suspended!="true"}
+                or argocd_app_info{autosync_enabled="true",sync_status!="Synced"}
               )
-          - {expr: "min by (instance) (@scraped(host_boot_age_seconds) or on (instance) time() - @scraped(node_boot_time_seconds))"}
-        columns:
-          - of: A
-            as: State
-            words:
-              {0: up green, 1: responds grey, 2: partly up orange, 3: too hot orange, 4: RAM low orange, 5: disk low orange,
-               6: read-only orange, 7: disk gone orange, 8: disk full red, 9: no answer red}
-          - {of: instance, as: Host}
-          - {of: mountpoint, as: Fullest disk, fits: 16}
-          - {of: B, as: Free there, unit: percentunit}
-          - {of: C, as: RAM free, unit: percentunit}
-          - {of: D, as: Inodes free, unit: percentunit}
-          - {of: E, as: Load}
-          - {of: F, as: Hottest, unit: celsius}
-          - {of: G, as: Up for, unit: s}
-      - kind: lines
-        title: Space used
-        about: Of each file system. The dashboard of the hosts has how fast it grows, and the CPU, disks and network.
-        size: [12, 7]
-        unit: percentunit
-        ask: [{expr: "1 - @disk_free(avail_bytes; size_bytes)", legend: "{{instance}} {{mountpoint}}"}]
-      - kind: lines
-        title: Memory used
-        about: What programs cannot get any more. ZFS' cache counts as free.
-        size: [12, 7]
-        unit: percentunit
-        ask: [{expr: "1 - min by (instance) (@memory_free)", legend: "{{instance}}"}]
-
-  - row: Data
-    panels:
+              or 0 * count(flux_resource_info or gotk_resource_info or argocd_app_info)
+            legend: Not applied
+            steps: [green, orange 1]
+            gaps: "@silent(flux_resource_info) or @silent(gotk_resource_info) or @silent(argocd_app_info)"
+            has: "@had(flux_resource_info) or @had(gotk_resource_info) or @had(argocd_app_info)"
+          - expr: sum(house_probe_success{layer="web"} == bool 0)
+            legend: Websites down
+            gaps: "@gaps(house; websites)"
+            has: '@had(house_probe_success{layer="web"})'
+          - expr: >-
+              clamp_min(floor((
+                min(@scraped(certmanager_certificate_expiration_timestamp_seconds > 0) or @scraped(house_certificate_expiry_timestamp_seconds))
+                - time()
+              ) / 86400), 0)
+            legend: Certificates last
+            unit: "suffix: days"
+            steps: [blue]
+            words: {0: no day blue, 1: 1 day blue}
+            has: "@had(certmanager_certificate_expiration_timestamp_seconds) or @had(house_certificate_expiry_timestamp_seconds)"
+          - expr: max by (layer) (house_probe_success{layer!="web"})
+            legend: "{{layer}}"
+            each: [layer, 'house_probe_success{layer!="web"}', house]
+            words: {0: down red, 1: works green}
+          - expr: max by (ups) (house_ups_status{status="OB"})
+            legend: "UPS {{ups}}"
+            each: [ups, house_ups_up, house]
+            words: {0: mains green, 1: battery red}
+          - expr: min by (ups) (house_ups_battery_runtime_seconds)
+            legend: "Battery {{ups}}"
+            each: [ups, house_ups_battery_runtime_seconds, house]
+            unit: s
+            steps: [blue]
       - kind: table
         title: Pools
-        about: The state of each pool, how many more disks it can lose, and how full it is.
-        size: [12, 7]
+        about: The state of each pool, how full it is, and how many more disks it can lose. "Space" is what the rules of its alerts say.
+        size: [11, 8]
         role: zfs
         by: [instance, pool]
         known: zfs_pool_expected
@@ -162,23 +189,30 @@ rows:
         columns:
           - of: A
             as: State
-            words: {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: unavailable red}
+            words:
+              {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: UNAVAIL red,
+               7: FAULTED red, 8: OFFLINE red, 9: REMOVED red, 10: UNKNOWN red}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: C, as: Full, unit: percentunit}
+          - {of: C, as: Used, bar: true}
           - {of: D, as: Space, words: {0: ok green, 1: filling orange, 2: low orange, 3: full red}}
-          - {of: B, as: Can lose, steps: [red, green 1], words: {"-2": 0 as built blue}}
+          - of: B
+            as: Can lose
+            unit: "suffix: disks"
+            steps: [red, green 1]
+            words: {"-2": no redundancy blue, "-1": too many lost red, 0: no disk red, 1: 1 disk green}
       - kind: table
         title: Backups
-        about: When the next good backup must be there, and how old the last one is.
-        size: [12, 7]
+        about: How old the newest good backup is, and when the next one must be there. The bar is full when it is overdue.
+        size: [13, 8]
         role: backup
         by: [instance, target, item]
         known: backup_last_success_timestamp_seconds
         ask:
           - {expr: "@backup_state(@host)"}
-          - {expr: "min by (instance, target, item) (backup_deadline_timestamp_seconds - time())"}
-          - {expr: "min by (instance, target, item) (time() - (backup_last_success_timestamp_seconds > 0))"}
+          - {expr: "min by (instance, target, item) (@age(backup_last_success_timestamp_seconds))"}
+          - {expr: "min by (instance, target, item) (backup_deadline_timestamp_seconds - time())", has: "@scheduled(@host)"}
+          - {expr: "@age_used(@host)", has: "@scheduled(@host) and @succeeded(@host)"}
         columns:
           - of: A
             as: State
@@ -187,80 +221,18 @@ rows:
                7: FAILED red, 8: EMPTY red, 9: test failed red, 10: OVERDUE red, 11: DAMAGED red}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
-          - {of: B, as: Due in, unit: s}
-          - {of: C, as: Age, unit: s}
-
-  - row: Cluster and GitOps
-    panels:
-      - kind: stat
-        title: Failures survived
-        about: Nodes that may fail at the same time. At 0 the next one stops the cluster.
-        size: [6, 3]
-        steps: [red, green 1]
-        role: quorum
-        by: [cluster]
-        known: quorum_voters
-        ask: [{expr: "max by (cluster) (quorum_failures_tolerable)", legend: "{{cluster}}"}]
-      - kind: stat
-        title: Nodes that are not ready
-        about: As Kubernetes sees them.
-        size: [6, 3]
-        steps: [green, red 1]
-        ask: [{expr: 'sum(1 - kube_node_status_condition{condition="Ready",status="true"})', gaps: *kubernetes}]
-      - kind: stat
-        title: Not applied from Git
-        about: Objects that Flux or Argo CD cannot apply.
-        size: [6, 3]
-        steps: [green, orange 1]
-        ask:
-          - expr: >-
-              count(
-                flux_resource_info{ready="False",suspended!="True"}
-                or gotk_resource_info{ready="False",suspended!="true"}
-                or argocd_app_info{autosync_enabled="true",sync_status!="Synced"}
-              )
-              or 0 * count(flux_resource_info or gotk_resource_info or argocd_app_info)
-            gaps: "@silent(flux_resource_info) or @silent(gotk_resource_info) or @silent(argocd_app_info)"
-      - kind: stat
-        title: Next certificate expires in
-        about: Of those in the cluster, and those that websites show.
-        size: [6, 3]
-        unit: "suffix: days"
-        steps: [blue]
-        ask:
-          - expr: >-
-              floor((
-                min(@scraped(certmanager_certificate_expiration_timestamp_seconds > 0) or @scraped(house_certificate_expiry_timestamp_seconds))
-                - time()
-              ) / 86400)
-
-  - row: Internet and power
-    panels:
-      - kind: stat
-        title: Internet
-        about: The gateway, the internet, and names. A layer works if one of its targets answers.
-        size: [12, 3]
-        words: {0: "down red", 1: "works green"}
-        role: house
-        by: [layer]
-        known: 'house_probe_success{layer!="web"}'
-        ask: [{expr: 'max by (layer) (house_probe_success{layer!="web"})', legend: "{{layer}}"}]
-      - kind: stat
-        title: Power
-        about: Where each UPS gets its power from.
-        size: [6, 3]
-        words: {0: "mains green", 1: "battery red"}
-        role: house
-        by: [ups]
-        known: house_ups_up
-        ask: [{expr: 'max by (ups) (house_ups_status{status="OB"})', legend: "{{ups}}"}]
-      - kind: stat
-        title: Battery lasts for
-        about: As the UPS estimates it for the current load.
-        size: [6, 3]
-        unit: s
-        steps: [blue]
-        role: house
-        by: [ups]
-        known: house_ups_up
-        ask: [{expr: "min by (ups) (house_ups_battery_runtime_seconds)", legend: "{{ups}}"}]
+          - {of: B, as: Age, unit: dtdurations, words: {"-1": never text}}
+          - {of: D, as: Of its limit, bar: true}
+          - {of: C, as: Due in, unit: dtdurations}
+      - kind: lines
+        title: Space used
+        about: Of each file system. The dashboard of the hosts has how fast it grows, and the CPU, disks and network.
+        size: [8, 8]
+        unit: percentunit
+        ask: [{expr: "@disk_used", legend: "{{instance}} {{mountpoint}}"}]
+      - kind: lines
+        title: Memory used
+        about: What programs cannot get any more. ZFS' cache counts as free.
+        size: [8, 8]
+        unit: percentunit
+        ask: [{expr: "1 - min by (instance) (@memory_free)", legend: "{{instance}}"}]

@@ -7,8 +7,7 @@ variables:
   - {label: instance, of: node_conformity_ok}
 
 rows:
-  - row: Now
-    panels:
+  - panels:
       - kind: stat
         title: Problems
         about: Hosts that fail a check, have swap on, turn it on at boot, or share their machine-id with another.
@@ -33,7 +32,7 @@ rows:
           - {of: instance, as: Host}
       - kind: matrix
         title: Every check of every host
-        about: A check also has no data on a host to which it does not apply, or on which it is ignored.
+        about: A check has a dash on a host to which it does not apply, or on which it is ignored.
         size: [16, 9]
         words: {0: "NO red", 1: "ok green"}
         by: [instance, check]
@@ -102,4 +101,4 @@ rows:
           - {of: node, as: In the cluster}
           - {of: page_size, as: Page}
           - {of: machine_id_hash, as: Identity, fits: 12}
-          - {of: A, as: Up for, unit: s}
+          - {of: A, as: Up for, unit: dtdurations}

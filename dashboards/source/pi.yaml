@@ -6,8 +6,7 @@ variables:
   - {label: instance, of: rpi_temperature_celsius}
 
 rows:
-  - row: Now
-    panels:
+  - panels:
       - kind: stat
         title: All boards
         about: >-
@@ -27,14 +26,14 @@ rows:
             gaps: >-
               @gaps(pi)
               or rpi_undervoltage_detector_present{@} == 1 unless on (instance) rpi_throttle_active{condition="under_voltage"}
-          - expr: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+          - expr: max(@scraped(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"}))
             legend: Hottest
             unit: celsius
             steps: [blue]
       - kind: table
         title: The boards
         about: The worst that the firmware says of each now. Only a Pi 5 measures its supply, and a Zero cannot notice a weak one.
-        size: [24, 7]
+        size: [24, 8]
         by: [instance]
         known: "rpi_board_info{@}"
         ask:
@@ -49,9 +48,10 @@ rows:
               unless on (instance) (rpi_board_info{@} unless on (instance) rpi_throttle_active{condition="throttled"})
               or on (instance) 4 * max by (instance) (rpi_throttle_active{@,condition="under_voltage"} == 1)
           - {expr: 'max by (instance) (rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})'}
-          - {expr: "max by (instance) (rpi_supply_volts{@})"}
-          - {expr: 'max by (instance) (rpi_throttle_occurred_since_boot{@,condition="under_voltage"})'}
-          - {expr: 'max by (instance) (rpi_clock_measured_hertz{@,clock="arm"})'}
+          - {expr: "max by (instance) (rpi_supply_volts{@})", has: "@had_or_fails(rpi_supply_volts{@}; pmic)"}
+          - expr: max by (instance) (rpi_throttle_occurred_since_boot{@,condition="under_voltage"})
+            has: "@had(rpi_board_info{@}) unless on (instance) @had(rpi_undervoltage_detector_present) == 0"
+          - {expr: 'max by (instance) (rpi_clock_measured_hertz{@,clock="arm"}) / 1e9'}
           - {expr: "max by (instance, model, memory, kernel) (rpi_board_info{@})"}
         columns:
           - of: A
@@ -61,10 +61,35 @@ rows:
           - {of: B, as: Chip, unit: celsius}
           - {of: C, as: Supply, unit: volt}
           - {of: D, as: Weak since boot, words: {0: no green, 1: yes orange}}
-          - {of: E, as: CPU clock, unit: hertz}
+          - {of: E, as: CPU clock, unit: "suffix: GHz", decimals: 1}
           - {of: model, as: Model, fits: 31}
           - {of: memory, as: Memory}
           - {of: kernel, as: Kernel, fits: 18}
+
+  - row: Heat
+    panels:
+      - kind: lines
+        title: Chip
+        about: The higher of what the firmware and the kernel measure.
+        unit: celsius
+        ask:
+          - expr: max by (instance) (rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+            legend: "{{instance}}"
+      - kind: lines
+        title: Share of the time above 80 °C
+        about: From one look a second, so that peaks between scrapes count.
+        unit: percentunit
+        ask:
+          - expr: >-
+              1 - sum by (instance) (rate(rpi_soc_temperature_sampled_celsius_bucket{@,le=~"80|80.0"}[$__rate_interval]))
+              / sum by (instance) (rate(rpi_soc_temperature_sampled_celsius_count{@}[$__rate_interval]))
+            legend: "{{instance}}"
+      - kind: lines
+        title: Everything else
+        about: I/O chip of a Pi 5, disks.
+        size: [24, 7]
+        unit: celsius
+        ask: [{expr: 'rpi_temperature_celsius{@,sensor!~"soc|soc_kernel"}', legend: "{{instance}} {{sensor}}"}]
 
   - row: Throttling
     panels:
@@ -107,31 +132,6 @@ rows:
         ask: [{expr: "max by (instance, condition) (rpi_throttle_occurred_since_boot{@})"}]
         matrix: [condition, instance]
 
-  - row: Heat
-    panels:
-      - kind: lines
-        title: Chip
-        about: The firmware's word, and the kernel's where the firmware cannot be asked.
-        unit: celsius
-        ask:
-          - expr: 'rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"}'
-            legend: "{{instance}} {{sensor}}"
-      - kind: lines
-        title: Share of the time above 80 °C
-        about: From one look a second, so that peaks between scrapes count.
-        unit: percentunit
-        ask:
-          - expr: >-
-              1 - sum by (instance) (rate(rpi_soc_temperature_sampled_celsius_bucket{@,le=~"80|80.0"}[$__rate_interval]))
-              / sum by (instance) (rate(rpi_soc_temperature_sampled_celsius_count{@}[$__rate_interval]))
-            legend: "{{instance}}"
-      - kind: lines
-        title: Everything else
-        about: I/O chip of a Pi 5, disks.
-        size: [24, 7]
-        unit: celsius
-        ask: [{expr: 'rpi_temperature_celsius{@,sensor!~"soc|soc_kernel"}', legend: "{{instance}} {{sensor}}"}]
-
   - row: Clock
     panels:
       - kind: lines
@@ -171,12 +171,12 @@ rows:
           - {expr: "max by (instance) (rpi_psu_max_current_amperes{@})"}
           - {expr: "max by (instance) (rpi_usb_max_current_enabled{@})"}
           - {expr: "max by (instance) (rpi_usb_over_current_at_boot{@})"}
-          - {expr: "max by (instance) (rpi_rtc_battery_volts{@})"}
+          - {expr: "max by (instance) (rpi_rtc_battery_volts{@})", has: "@had(rpi_rtc_battery_volts{@})"}
         columns:
           - {of: A, as: Promised, unit: amp}
           - {of: instance, as: Host}
           - {of: B, as: Full USB current, words: {0: no orange, 1: yes green}}
-          - {of: C, as: USB drew too much, words: {0: no green, 1: yes red}}
+          - {of: C, as: USB overloaded, words: {0: no green, 1: yes red}}
           - {of: D, as: Clock cell, unit: volt}
 
   - row: Fans

@@ -1,14 +1,13 @@
 title: "Gjallarhorn: quorum"
 uid: gjallarhorn-quorum
-about: Does the cluster survive one more failure, who leads, who is missing, and what may be restarted?
+about: Can the cluster lose a node, who leads, who is missing, and what may be restarted?
 role: quorum
 variables:
   - {label: cluster, of: quorum_voters}
   - {label: instance, of: "quorum_voters{@}"}
 
 rows:
-  - row: Now
-    panels:
+  - panels:
       - kind: stat
         title: The cluster
         about: Whether one more voter may fail now. If one exporter sees a quorum, there is one. Nodes that have not joined are left out.
@@ -16,7 +15,7 @@ rows:
           0: No quorum red
           1: No leader red
           2: One more failure stops it orange
-          3: Survives a failure green
+          3: Can lose a node green
         by: [cluster]
         known: "quorum_voters{@}"
         ask:
@@ -27,28 +26,28 @@ rows:
             legend: "{{cluster}}"
       - kind: table
         title: Members
-        about: Before a restart, look at "May stop". It has no data if the exporters cannot tell.
+        about: Before a restart, look at "May stop". It has no data if the exporters cannot tell, and a dash for an etcd without Kubernetes.
         size: [14, 7]
         by: [cluster, node]
         known: "quorum_member_info{@}"
         ask:
           - {expr: "max by (cluster, node) (quorum_peer_up{@})"}
-          - {expr: "min by (cluster, node) (quorum_safe_to_stop{@})"}
           - {expr: "max by (cluster, node, role) (quorum_member_info{@})"}
+          - {expr: "min by (cluster, node) (quorum_safe_to_stop{@})", has: "@has_kubernetes(quorum_member_info) or @had(quorum_safe_to_stop{@})"}
           - {expr: "max by (cluster, node) (quorum_peer_member{@})"}
           - {expr: "max by (cluster, node) (quorum_peer_table_differs{@})"}
           - {expr: "max by (cluster, node) (quorum_peer_rtt_seconds{@})"}
         columns:
           - {of: A, as: Answers, words: {0: "NO red", 1: "yes green"}}
           - {of: node, as: Node}
-          - {of: B, as: May stop, words: {0: "NO red", 1: "yes green"}}
+          - {of: C, as: May stop, words: {0: "NO red", 1: "yes green"}}
           - {of: role, as: Role}
           - {of: D, as: Member, words: {0: "NO red", 1: "yes green"}}
           - {of: E, as: Member list, words: {0: "as the leader green", 1: "another orange"}}
           - {of: F, as: Answer takes, unit: s}
           - {of: cluster, as: Cluster}
       - kind: table
-        title: Why one more failure is not survived
+        title: Why it cannot lose a node
         about: The first reason, as each exporter sees it.
         size: [10, 7]
         list: reason
@@ -71,7 +70,7 @@ rows:
               voter_lagging: a voter stores nothing orange
           - {of: instance, as: Seen by}
       - kind: table
-        title: What the cluster survives
+        title: What the cluster can lose
         about: >-
           Voters that may fail at once, and members that may fail one after another with time for a standby to take over. "May change" is
           whether a node may join, leave or be upgraded. `microk8s status` counts voters without asking whether they are alive.
@@ -80,21 +79,21 @@ rows:
         known: "quorum_voters{@}"
         ask:
           - {expr: "max by (cluster) (quorum_failures_tolerable{@})"}
-          - {expr: "min by (cluster) (quorum_safe_to_change{@})"}
           - {expr: "max by (cluster) (quorum_failures_tolerable_sequential{@})"}
+          - {expr: "min by (cluster) (quorum_safe_to_change{@})", has: "@has_kubernetes(quorum_voters) or @had(quorum_safe_to_change{@})"}
           - {expr: "max by (cluster) (quorum_leader_confirmed{@})"}
-          - {expr: "max by (cluster) (quorum_ha_reported{@})"}
+          - {expr: "max by (cluster) (quorum_ha_reported{@})", has: '@had(quorum_voters{@,backend="dqlite"})'}
         columns:
-          - {of: A, as: Failures at once, steps: [red, green 1]}
+          - {of: A, as: Can lose, unit: "suffix: nodes", steps: [red, green 1], words: &nodes {0: no node red, 1: 1 node green}}
           - {of: cluster, as: Cluster}
-          - {of: B, as: May change, words: {0: "not now red", 1: "yes green"}}
-          - {of: C, as: One after another, steps: [red, green 1]}
+          - {of: C, as: May change, words: {0: "not now red", 1: "yes green"}}
+          - {of: B, as: One after another, unit: "suffix: nodes", steps: [red, green 1], words: *nodes}
           - {of: D, as: Leader, words: {0: "none red", 1: "confirmed green"}}
           - {of: E, as: HA by microk8s status, words: {0: "no blue", 1: "yes blue"}}
       - kind: matrix
         title: Who reaches whom
         about: One line for each exporter. A line that differs is a way that is closed.
-        size: [24, 7]
+        size: [24, 6]
         words: {0: "NO red", 1: "yes green"}
         by: [instance, node]
         known: "quorum_peer_up{@}"
@@ -222,7 +221,7 @@ rows:
         known: "quorum_certificate_not_after_timestamp_seconds{@}"
         ask: [{expr: "(min by (instance, file) (quorum_certificate_not_after_timestamp_seconds{@}) - time())"}]
         columns:
-          - {of: A, as: Left, unit: s}
+          - {of: A, as: Left, unit: dtdurations}
           - {of: file, as: File, fits: 12}
           - {of: instance, as: Host}
       - kind: table

@@ -8,8 +8,7 @@ variables:
   - {label: role, of: "gjallarhorn_role_expected{@}"}
 
 rows:
-  - row: Now
-    panels:
+  - panels:
       - kind: stat
         title: Problems
         about: >-
@@ -31,40 +30,59 @@ rows:
             legend: Alerts that fire
             steps: [green, orange 1]
       - kind: table
-        title: Alerts
-        about: >-
-          The most severe first, silenced ones too. "no data" is an alert whose fault can be neither seen nor ruled out now. "pending" has
-          not lasted long enough.
-        size: [24, 7]
-        ask: [{expr: "@alerts"}]
+        title: Targets
+        about: A target refuses if its webhook is gone or its password is wrong. After two minutes of waiting RouterOldestUndelivered fires.
+        size: [10, 5]
+        by: [instance, target]
+        known: "gjallarhorn_router_target_up{@host}"
+        ask:
+          - {expr: "min by (instance, target) (gjallarhorn_router_target_up{@host})"}
+          - {expr: "max by (instance, target) (gjallarhorn_router_oldest_undelivered_seconds{@host})"}
         columns:
-          - of: A
-            as: State
-            words: {0: none green, 2: pending yellow, 3: info blue, 4: no data grey, 5: warning orange, 6: no data grey, 7: critical red}
-          - {of: alert, as: Alert, fits: 19}
-          - {of: where, as: Where, fits: 10}
-          - {of: was, as: Last seen as}
+          - {of: A, as: Messages, words: {0: "refuses red", 1: "takes green"}}
+          - {of: target, as: Target}
+          - {of: B, as: Oldest waits, unit: s}
+          - {of: instance, as: Router}
+      - kind: stat
+        title: Router
+        about: >-
+          Without its journal, what waits would not survive a restart. The ledger has the reason for each message that was given up. An
+          Alertmanager that says nothing for minutes has stopped, or cannot reach the router.
+        size: [14, 5]
+        steps: [green, red 1]
+        ask:
+          - expr: min(gjallarhorn_router_journal_up{@host})
+            legend: Journal
+            words: {0: "in memory only red", 1: "on disk green"}
+            gaps: &routers up{@host,job=~".*gjallarhorn-router.*"} == 0 or absent(gjallarhorn_router_journal_up{@host})
+          - {expr: "sum(floor(increase(gjallarhorn_router_dead_letters_total{@host}[24h])))", legend: "Given up, 24 h", gaps: *routers}
+          - expr: max(gjallarhorn_router_last_webhook_age_seconds{@host})
+            legend: Longest silence of a sender
+            unit: s
+            steps: [blue]
+            gaps: *routers
 
   - row: What each exporter sees
     panels:
       - kind: table
         title: Sources
         about: One line for each thing that is read, and why it is not. "not here" is a source that this host need not have.
-        size: [24, 10]
+        size: [24, 11]
         by: [instance, role, source, item]
         known: "gjallarhorn_source_up{@}"
         ask:
           - expr: >-
               max by (instance, role, source, item) (
                 3 + 0 * @unread($role) - gjallarhorn_source_up
-                or 1 - gjallarhorn_source_up{@}
+                or gjallarhorn_source_up{@} - 1
               )
           - {expr: "max by (instance, role, source, item, state) (gjallarhorn_source_state{@} == 1)"}
-          - {expr: "time() - max by (instance, role, source, item) (gjallarhorn_source_last_success_timestamp_seconds{@})"}
+          - expr: time() - max by (instance, role, source, item) (gjallarhorn_source_last_success_timestamp_seconds{@})
+            has: '@had(gjallarhorn_source_last_success_timestamp_seconds{@}) or gjallarhorn_source_state{@,state!~"absent|unsupported"} == 1'
           - {expr: "max by (instance, role, source, item) (gjallarhorn_source_interval_seconds{@} or 0 * gjallarhorn_source_up{@})"}
           - {expr: "max by (instance, role, source, item) (gjallarhorn_source_duration_seconds{@})"}
         columns:
-          - {of: A, as: State, words: {0: ok green, 1: not here blue, 2: late orange, 3: fails red}}
+          - {of: A, as: State, words: {"-1": not here blue, 0: ok green, 2: late orange, 3: fails red}}
           - {of: instance, as: Host}
           - {of: source, as: Source, fits: 11}
           - {of: item, as: Item}
@@ -111,37 +129,19 @@ rows:
   - row: The way to the phone
     panels:
       - kind: table
-        title: Targets
-        about: A target refuses if its webhook is gone or its password is wrong. After two minutes of waiting RouterOldestUndelivered fires.
-        size: [10, 5]
-        by: [instance, target]
-        known: "gjallarhorn_router_target_up{@host}"
-        ask:
-          - {expr: "min by (instance, target) (gjallarhorn_router_target_up{@host})"}
-          - {expr: "max by (instance, target) (gjallarhorn_router_oldest_undelivered_seconds{@host})"}
-        columns:
-          - {of: A, as: Messages, words: {0: "refuses red", 1: "takes green"}}
-          - {of: target, as: Target}
-          - {of: B, as: Oldest waits, unit: s}
-          - {of: instance, as: Router}
-      - kind: stat
-        title: Router
+        title: Alerts
         about: >-
-          Without its journal, what waits would not survive a restart. The ledger has the reason for each message that was given up. An
-          Alertmanager that says nothing for minutes has stopped, or cannot reach the router.
-        size: [14, 5]
-        steps: [green, red 1]
-        ask:
-          - expr: min(gjallarhorn_router_journal_up{@host})
-            legend: Journal
-            words: {0: "in memory only red", 1: "on disk green"}
-            gaps: &routers up{@host,job=~".*gjallarhorn-router.*"} == 0 or absent(gjallarhorn_router_journal_up{@host})
-          - {expr: "sum(floor(increase(gjallarhorn_router_dead_letters_total{@host}[24h])))", legend: "Given up, 24 h", gaps: *routers}
-          - expr: max(gjallarhorn_router_last_webhook_age_seconds{@host})
-            legend: Longest silence of a sender
-            unit: s
-            steps: [blue]
-            gaps: *routers
+          The most severe first, silenced ones too. "no data" is an alert whose fault can be neither seen nor ruled out now. "pending" has
+          not lasted long enough.
+        size: [24, 8]
+        ask: [{expr: "sort_desc(@alerts(group(@proven)))"}]
+        columns:
+          - of: A
+            as: State
+            words: {1: none blue, 2: pending yellow, 3: info blue, 4: no data grey, 5: warning orange, 6: no data grey, 7: critical red}
+          - {of: alert, as: Alert, fits: 19}
+          - {of: where, as: Where, fits: 10}
+          - {of: severity, as: Severity}
       - kind: lines
         title: Deliveries
         about: By how they ended.

@@ -8,14 +8,13 @@ variables:
   - {label: pool, of: "zfs_pool_expected{@}"}
 
 rows:
-  - row: Now
-    panels:
+  - panels:
       - kind: stat
         title: Problems
-        about: A pool that is not imported or does not answer is not online. `zpool status -v` lists the damaged files.
+        about: A pool has a fault if it is not ONLINE, is not imported or does not answer. `zpool status -v` lists the damaged files.
         steps: [green, red 1]
         ask:
-          - {expr: "sum(@pool_state(@) > bool 0)", legend: Pools not online, gaps: "@pool_gaps(@; zfs_pool_state)"}
+          - {expr: "sum(@pool_state(@) > bool 0)", legend: Pools with a fault, gaps: "@pool_gaps(@; zfs_pool_state)"}
           - {expr: "sum(zfs_pool_damaged_leaves{@})", legend: Failed disks, gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"}
           - {expr: "sum(zfs_pool_data_errors{@})", legend: Damaged files, gaps: "@pool_gaps(@; zfs_pool_data_errors)"}
       - kind: table
@@ -23,7 +22,7 @@ rows:
         about: >-
           "Can lose" is the disks that may still fail in the weakest vdev. "Full in" needs four days of data, and growth on each of
           them. "Space" and "Scrub" are what the rules of their alerts say.
-        size: [14, 7]
+        size: [24, 5]
         by: [instance, pool]
         known: "zfs_pool_expected{@}"
         ask:
@@ -37,61 +36,57 @@ rows:
                 or 366 + 0 * @least_free(offset 4d)
               )
               and on (instance, pool) zfs_pool_available_bytes{@}
-          - {expr: "floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)"}
+            has: "zfs_pool_available_bytes{@} offset 4d"
+          - expr: floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)
+            has: >-
+              @had(zfs_pool_last_scrub_completed_timestamp_seconds{@})
+              or zfs_pool_expected{@} unless on (instance, pool) zfs_pool_redundancy_designed
           - {expr: "@pool_space(@)"}
-          - {expr: "@pool_at_fault(ZfsScrubOverdue) or @judged(group by (instance, pool) (zfs_pool_state{@}))"}
+          - expr: >-
+              2 * @pool_at_fault(ZfsScrubOverdue)
+              or @judged(group by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@}))
+              or group by (instance, pool) (zfs_pool_redundancy_designed{@} unless zfs_pool_last_scrub_completed_timestamp_seconds)
+          - {expr: "max by (instance, pool) (zfs_pool_usable_bytes{@})"}
         columns:
           - of: A
             as: State
-            words: &states {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: unavailable red}
+            words: &states
+              {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: UNAVAIL red,
+               7: FAULTED red, 8: OFFLINE red, 9: REMOVED red, 10: UNKNOWN red}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: B, as: Can lose, steps: [red, green 1], words: {"-2": 0 as built blue}}
-          - {of: C, as: Full, unit: percentunit}
-          - {of: D, as: Full in, unit: "suffix: days", words: {365: over a year text, 366: no trend text}}
-          - {of: E, as: Last scrub, unit: "suffix: days ago", fits: 12}
+          - of: B
+            as: Can lose
+            unit: "suffix: disks"
+            steps: [red, green 1]
+            words: {"-2": no redundancy blue, "-1": too many lost red, 0: no disk red, 1: 1 disk green}
+          - {of: C, as: Used, bar: true}
+          - {of: H, as: Size, unit: bytes}
           - {of: F, as: Space, words: {0: ok green, 1: filling orange, 2: low orange, 3: full red}}
-          - {of: G, as: Scrub, words: {0: ok green, 1: overdue orange}}
-      - kind: table
-        title: Failed disks
-        about: Every device that should hold data and does not. Dead spares and caches are in "Every disk".
-        size: [10, 7]
-        list: state
-        ask:
-          - expr: "(zfs_vdev_damaged{@} == 1) * on (instance, pool, vdev) group_left (bay, serial) @disks"
-            gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"
-        columns:
-          - {of: state, as: State, fits: 9, steps: [red]}
-          - {of: bay, as: Bay}
-          - {of: serial, as: Serial, fits: 21}
-          - {of: instance, as: Host}
-          - {of: pool, as: Pool}
-      - kind: timeline
-        title: State of each pool
-        about: As the kernel tells it without taking a lock. A gap is a time without data.
-        size: [24, 7]
-        words: *states
-        ask: [{expr: "@pool_state(@)", legend: "{{instance}} {{pool}}"}]
-
-  - row: Disks
-    panels:
+          - {of: D, as: Full in, unit: "suffix: days", words: {1: 1 day text, 365: over a year text, 366: no trend text}}
+          - {of: G, as: Scrub, words: {0: ok green, 1: none seen blue, 2: overdue orange}}
+          - {of: E, as: Last scrub, unit: "suffix: days ago", fits: 12, words: {0: today text, 1: 1 day ago text}}
       - kind: table
         title: Every disk
         about: >-
           Also spares and caches. The read, write and checksum errors are those of the last 24 hours, the latency is the mean of the last
           10 minutes. SLOW is three times slower than its neighbours for 10 minutes. FAILING and the temperature need the timer for SMART.
-        size: [24, 10]
+          An idle spare has no latency.
+        size: [24, 12]
         by: [instance, pool, vdev]
-        rows: "@leaves or @known(zfs_pool_expected{@}; zfs)"
+        rows: "@leaves or on (instance, pool) @known(zfs_pool_expected{@}; zfs)"
         ask:
           - expr: >-
               max by (instance, pool, vdev) (
                 0 * (zfs_vdev_state{@,state="online"} == 1)
                 or group without () (min_over_time(zfs_vdev_slowdown_ratio{@}[10m]) >= 3 and zfs_vdev_slowdown_ratio offset 10m >= 3)
                 or 2 * (zfs_vdev_state{@,state="degraded"} == 1)
-                or 3 * (zfs_vdev_state{@,state="offline"} == 1)
+                or 3 * (zfs_vdev_state{@,state=~"offline|closed"} == 1)
                 or 4 * zfs_disk_info{@} and on (instance, serial) smart_disk_failing == 1
-                or 5 * (zfs_vdev_state{@,state!~"online|degraded|offline"} == 1)
+                or 5 * (zfs_vdev_state{@,state="unknown"} == 1)
+                or 6 * (zfs_vdev_state{@,state="removed"} == 1)
+                or 7 * (zfs_vdev_state{@,state="cant_open"} == 1)
+                or 8 * (zfs_vdev_state{@,state="faulted"} == 1)
               )
               * on (instance, pool, vdev) group_left (bay, serial) @disks
               or on (instance, pool) 0.5 * group by (instance, pool) (@known(zfs_pool_expected{@}; zfs))
@@ -104,15 +99,21 @@ rows:
                 / clamp_min(@disk_rate(zfs_vdev_io_duration_seconds_count{@}; instance, pool, vdev), 0.000001)
               )
               and on (instance, pool, vdev) @leaves
+            has: "@had(zfs_vdev_io_duration_seconds_count{@})"
           - expr: >-
               max by (instance, pool, vdev) (
                 zfs_disk_info{@} * on (instance, serial) group_left () max by (instance, serial) (smart_disk_temperature_celsius)
               )
               and on (instance, pool, vdev) @leaves
+            has: >-
+              zfs_disk_info{@} and on (instance, serial) @had(smart_disk_temperature_celsius)
+              or zfs_disk_info{@} and on (instance) @unread(smart)
         columns:
           - of: A
             as: State
-            words: {0: ONLINE green, 1: SLOW orange, 2: DEGRADED orange, 3: OFFLINE orange, 4: FAILING red, 5: FAILED red}
+            words:
+              {0: ONLINE green, 1: SLOW orange, 2: DEGRADED orange, 3: OFFLINE orange, 4: FAILING red, 5: UNKNOWN red, 6: REMOVED red,
+               7: UNAVAIL red, 8: FAULTED red}
           - {of: bay, as: Bay}
           - {of: serial, as: Serial, fits: 21}
           - {of: instance, as: Host}
@@ -121,10 +122,32 @@ rows:
           - {of: D, as: Temperature, unit: celsius}
           - {of: C, as: Latency, unit: s, words: {0: idle text}}
           - {of: vdev, as: Vdev, fits: 48}
+
+  - row: Faults
+    panels:
+      - kind: table
+        title: Failed disks
+        about: Every device that should hold data and does not. Dead spares and caches are in "Every disk".
+        size: [10, 6]
+        list: state
+        ask:
+          - expr: "(zfs_vdev_damaged{@} == 1) * on (instance, pool, vdev) group_left (bay, serial) @disks"
+            gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"
+        columns:
+          - of: state
+            as: State
+            steps: [red]
+            words:
+              {removed: REMOVED red, faulted: FAULTED red, cant_open: UNAVAIL red, offline: OFFLINE red, closed: OFFLINE red,
+               degraded: DEGRADED red, unknown: UNKNOWN red}
+          - {of: bay, as: Bay}
+          - {of: serial, as: Serial, fits: 21}
+          - {of: instance, as: Host}
+          - {of: pool, as: Pool}
       - kind: table
         title: What zpool status complains about
         about: Each complaint by itself; none hides another.
-        size: [12, 8]
+        size: [7, 6]
         list: condition
         ask: [{expr: "zfs_pool_condition{@} == 1", gaps: "@pool_gaps(@; zfs_pool_healthy)"}]
         columns:
@@ -134,7 +157,7 @@ rows:
       - kind: table
         title: Hot spares
         about: By what they are doing.
-        size: [12, 8]
+        size: [7, 6]
         list: state
         ask: [{expr: "@scraped(zfs_pool_spares{@}) > 0"}]
         columns:
@@ -142,6 +165,15 @@ rows:
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
           - {of: A, as: Spares}
+      - kind: timeline
+        title: State of each pool
+        about: As the kernel tells it without taking a lock. A gap is a time without data.
+        size: [24, 5]
+        words: *states
+        ask: [{expr: "@pool_state(@)", legend: "{{instance}} {{pool}}"}]
+
+  - row: Disks
+    panels:
       - kind: lines
         title: New errors of disks
         about: Read, write and checksum errors as they come. A disk that goes on is to be replaced, after its cable was tried.
@@ -193,14 +225,14 @@ rows:
           - {of: function, as: What, fits: 9, steps: [blue], words: {none: nothing blue}}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: A, as: Done, unit: percentunit}
+          - {of: A, as: Done, bar: true}
           - {of: B, as: Time left, unit: s}
       - kind: table
         title: Last scrub that reached its end
-        about: Kept over resilvers, canceled scrubs and reboots.
+        about: Kept over resilvers, canceled scrubs and reboots. A pool is listed from its first scrub on.
         size: [14, 7]
         by: [instance, pool]
-        known: "zfs_pool_expected{@}"
+        known: "zfs_pool_last_scrub_completed_timestamp_seconds{@}"
         ask:
           - {expr: "max by (instance, pool) (zfs_pool_last_scrub_errors{@})"}
           - {expr: "1000 * max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})"}
@@ -236,9 +268,9 @@ rows:
         ask:
           - expr: topk(10, max by (instance, dataset) (@scraped(zfs_dataset_quota_used_ratio{@})))
         columns:
-          - {of: A, as: Used, unit: percentunit}
+          - {of: A, as: Used, bar: true}
+          - {of: dataset, as: Dataset, fits: 12}
           - {of: instance, as: Host}
-          - {of: dataset, as: Dataset, fits: 15}
       - kind: lines
         title: Used
         about: The part that can no longer be written. Above 90 % ZFS gets slow, at 100 % writes fail.

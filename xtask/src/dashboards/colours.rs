@@ -9,6 +9,11 @@ pub const NO_DATA: &str = "no data";
 /// Its colour. Grafana has no name for a grey that can be read in both themes.
 pub const GREY: &str = "#808080";
 
+/// What a table or graph says if it has nothing at all. The house may not have such things.
+pub(super) const NOTHING: &str = "nothing reported";
+/// The value of a tile about a role that no host has, as the term `unused` gives it, and its word.
+pub(super) const UNUSED: (&str, &str) = ("-1", "not monitored blue");
+
 /// The code of "no data" in a table's column of states. Prometheus would sort NaN behind the green
 /// rows, and this is between green (0 or 1) and all other states.
 pub(super) const UNKNOWN: &str = "0.5";
@@ -36,11 +41,30 @@ pub(super) fn thresholds(steps: &[String]) -> Value {
 }
 
 /// `1: yes green` shows a green "yes" where the number is 1. Without a number, `missing` is shown
-/// in grey; Grafana would use the colour of the lowest threshold. A matrix has an empty text where
-/// it has no number.
+/// in grey; Grafana would use the colour of the lowest threshold.
 pub(super) fn of_numbers(words: &BTreeMap<String, String>, missing: &str) -> Value {
-    let special = |kind| json!({"options": {"match": kind, "result": {"color": GREY, "text": missing}}, "type": "special"});
-    json!([of_texts(words)[0], special("null+nan"), special("empty")])
+    json!([of_texts(words)[0], special("null+nan", missing, GREY)])
+}
+
+/// The same where a cell that no query has filled is a part that is not there. Only NaN is missing.
+pub(super) fn of_optional_numbers(words: &BTreeMap<String, String>) -> Value {
+    // Grafana 9 also takes an unfilled cell for NaN, so that comes first.
+    let absent = special("null", "-", "text");
+    json!([of_texts(words)[0], absent, special("nan", NO_DATA, GREY)])
+}
+
+/// The same for a matrix, which has an empty text where it has no series.
+pub(super) fn of_matrix(words: &BTreeMap<String, String>) -> Value {
+    let absent = special("empty", "-", "transparent");
+    json!([
+        of_texts(words)[0],
+        absent,
+        special("null+nan", NO_DATA, GREY)
+    ])
+}
+
+fn special(kind: &str, text: &str, colour: &str) -> Value {
+    json!({"options": {"match": kind, "result": {"color": colour, "text": text}}, "type": "special"})
 }
 
 /// The same for the values of a label.

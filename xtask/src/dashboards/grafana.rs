@@ -80,18 +80,24 @@ fn variable(label: &str, selector: &str) -> Value {
         "sort": 1, "type": "query"})
 }
 
-/// All panels with their positions: rows from top to bottom, panels from left to right. The second
-/// panel is that of the exporters.
+/// All panels with their positions: rows from top to bottom, panels from left to right.
 fn panels(dashboard: &Dashboard, common: &Common) -> Result<Vec<Value>> {
     let mut rows = dashboard.rows.clone();
     let first = rows
         .first_mut()
-        .filter(|row| !row.panels.is_empty())
-        .context("the first row has no panel")?;
-    first.panels.insert(1, common.exporters(dashboard));
+        .filter(|row| row.panels.len() >= dashboard.exporters_after)
+        .context("the first row has too few panels")?;
+    let mut exporters = common.exporters(dashboard);
+    // It is as high as the panel before it, so that it leaves no hole.
+    if let Some(before) = first.panels[..dashboard.exporters_after].last() {
+        exporters.size = Some((exporters.size().0, before.size().1));
+    }
+    first.panels.insert(dashboard.exporters_after, exporters);
     let (mut layout, mut all) = (Layout::default(), Vec::new());
     for row in &rows {
-        all.push(layout.heading(&row.row));
+        if !row.row.is_empty() {
+            all.push(layout.heading(&row.row));
+        }
         for panel in &row.panels {
             let expressions =
                 expressions(dashboard, panel, common).with_context(|| panel.title.clone())?;

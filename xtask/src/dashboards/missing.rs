@@ -2,6 +2,7 @@
 //!
 //! Whatever is not known gets the value NaN, which [`super::colours`] shows as a grey "no data".
 //! A table's column of states has the code `UNKNOWN` instead.
+//! What a house does not have is not missing: see `has` and `each` of [`Ask`].
 //! The terms are those of `dashboards/source/common.yml`.
 
 use std::collections::BTreeMap;
@@ -35,8 +36,27 @@ fn gaps(ask: &Ask, role: &str) -> String {
 
 /// A tile for each thing, or one number about all of them. That is only green if there is no gap.
 fn tiles(panel: &Panel, ask: &Ask, role: &str) -> String {
-    if panel.kind == Kind::Matrix || ask.legend.contains("{{") {
-        return with_known(panel, &current(panel, &ask.expr), role, "NaN");
+    let each =
+        |panel: &Panel, role: &str| with_known(panel, &current(panel, &ask.expr), role, "NaN");
+    if let Some((label, known, role)) = &ask.each {
+        let things = Panel {
+            by: vec![label.clone()],
+            known: Some(known.clone()),
+            ..panel.clone()
+        };
+        return each(&things, role);
+    }
+    if panel.kind == Kind::Matrix {
+        return each(panel, role);
+    }
+    // The dashboards about all roles are for every house.
+    let unused = if role == ".*" {
+        String::new()
+    } else {
+        format!(" or on () @unused({role})")
+    };
+    if ask.legend.contains("{{") {
+        return each(panel, role) + &unused;
     }
     let own = !ask.steps.is_empty() || !ask.words.is_empty();
     let green = if own {
@@ -48,7 +68,10 @@ fn tiles(panel: &Panel, ask: &Ask, role: &str) -> String {
         || ask.expr.clone(),
         |green| green.only_without(&ask.expr, &gaps(ask, role)),
     );
-    format!("{shown} or on () vector(NaN)")
+    match &ask.has {
+        Some(has) => format!("{shown} or on () NaN * group({has})"),
+        None => format!("{shown}{unused} or on () vector(NaN)"),
+    }
 }
 
 /// Leaves out the things whose exporters are all down.
@@ -99,6 +122,11 @@ pub(super) fn states(panel: &Panel) -> Option<&Column> {
     verdict(panel).filter(|column| Green::of(&[], &column.words).is_some())
 }
 
+/// Whether the worst of the states of a table has the highest code.
+pub(super) fn is_worst_highest(states: &Column) -> bool {
+    Green::of(&[], &states.words).is_some_and(|green| green.is_lowest())
+}
+
 /// The first query has all rows. The others are filled up, because Grafana leaves out the column of
 /// a query without a result.
 fn table(panel: &Panel, role: &str) -> Result<Vec<String>> {
@@ -109,6 +137,10 @@ fn table(panel: &Panel, role: &str) -> Result<Vec<String>> {
     let Some((first, others)) = panel.ask.split_first() else {
         return Ok(Vec::new());
     };
+    ensure!(
+        panel.ask.iter().take(2).all(|ask| ask.has.is_none()),
+        "the first two queries of a table need every row"
+    );
     let code = states(panel).map_or("NaN", |_| UNKNOWN);
     let rows = match &panel.list {
         Some(label) => list(first, label, role),
@@ -121,11 +153,15 @@ fn table(panel: &Panel, role: &str) -> Result<Vec<String>> {
     for ask in others {
         // Grafana gives the first column another name if no other query has a result, so the
         // second has every row. For the rest, the things that report now are enough.
-        let rows = match &panel.known {
-            Some(selector) if queries.len() > 1 => selector,
-            _ => &all,
+        let rows = match (&ask.has, &panel.known) {
+            (Some(has), _) => {
+                let by = panel.by.join(", ");
+                format!("{} and on ({by}) ({all})", operand(has))
+            }
+            (None, Some(selector)) if queries.len() > 1 => selector.clone(),
+            (None, _) => all.clone(),
         };
-        queries.push(filled(panel, &current(panel, &ask.expr), rows, "NaN"));
+        queries.push(filled(panel, &current(panel, &ask.expr), &rows, "NaN"));
     }
     Ok(queries)
 }
@@ -163,8 +199,8 @@ impl Green {
                 let (value, _) = words
                     .iter()
                     .find(|(_, word)| colours::split(word).1 == "green")?;
-                let is_lowest = words.keys().next() == Some(value);
-                (if is_lowest { ">" } else { "<" }, value.clone())
+                // A code below 0 is no fault, and comes after the green rows.
+                (if value == "0" { ">" } else { "<" }, value.clone())
             }
         };
         Some(Self { others, limit })

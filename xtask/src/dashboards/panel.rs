@@ -1,8 +1,10 @@
 //! The JSON model of a panel.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Value, json};
 
-use super::colours::{self, NO_DATA};
+use super::colours::{self, NO_DATA, NOTHING, UNUSED};
 use super::source::{Ask, Kind, Panel};
 use super::table::{self, field_override};
 
@@ -76,13 +78,20 @@ fn targets(panel: &Panel, expressions: &[String]) -> Vec<Value> {
 fn defaults(panel: &Panel) -> Value {
     // Only the columns of numbers get the mapping for missing values: Grafana 9 takes every text
     // for NaN.
-    let mappings = if panel.kind == Kind::Table {
-        json!([])
-    } else {
-        colours::of_numbers(&panel.words, NO_DATA)
+    let (mappings, empty) = match panel.kind {
+        Kind::Table => (json!([]), NOTHING),
+        Kind::Matrix => (colours::of_matrix(&panel.words), NOTHING),
+        Kind::Stat => (tile_words(&panel.words), NO_DATA),
+        Kind::Lines | Kind::Timeline => (colours::of_numbers(&panel.words, NO_DATA), NOTHING),
     };
     json!({"color": colour(panel.kind), "custom": custom(panel), "mappings": mappings,
-        "noValue": NO_DATA, "thresholds": colours::thresholds(&panel.steps), "unit": panel.unit})
+        "noValue": empty, "thresholds": colours::thresholds(&panel.steps), "unit": panel.unit})
+}
+
+fn tile_words(words: &BTreeMap<String, String>) -> Value {
+    let mut words = words.clone();
+    words.insert(UNUSED.0.to_owned(), UNUSED.1.to_owned());
+    colours::of_numbers(&words, NO_DATA)
 }
 
 fn colour(kind: Kind) -> Value {
@@ -102,7 +111,7 @@ fn custom(panel: &Panel) -> Value {
             } else {
                 "dashed"
             };
-            let mut custom = json!({"drawStyle": "line", "fillOpacity": 8, "lineWidth": 1, "showPoints": "never",
+            let mut custom = json!({"drawStyle": "line", "fillOpacity": 0, "lineWidth": 2, "showPoints": "never",
                 "spanNulls": false, "thresholdsStyle": {"mode": style}});
             if FROM_ZERO.contains(&panel.unit.as_str()) {
                 custom["axisSoftMin"] = json!(0);
@@ -117,22 +126,28 @@ fn custom(panel: &Panel) -> Value {
 }
 
 fn overrides(panel: &Panel) -> Vec<Value> {
-    panel
-        .ask
-        .iter()
-        .filter_map(tile_override)
+    ('A'..='Z')
+        .zip(&panel.ask)
+        .filter_map(|(letter, ask)| tile_override(letter, ask))
         .chain(table::overrides(panel))
         .collect()
 }
 
-/// Unit, texts and colours of one tile, which Grafana finds by its legend.
-fn tile_override(ask: &Ask) -> Option<Value> {
-    let unit = ask.unit.as_ref().map(|unit| ("unit", json!(unit)));
-    let words =
-        (!ask.words.is_empty()).then(|| ("mappings", colours::of_numbers(&ask.words, NO_DATA)));
-    let steps = (!ask.steps.is_empty()).then(|| ("thresholds", colours::thresholds(&ask.steps)));
-    let properties: Vec<_> = [unit, words, steps].into_iter().flatten().collect();
-    (!properties.is_empty()).then(|| field_override(&ask.legend, properties))
+/// Unit, texts and colours of the tiles of one query.
+fn tile_override(letter: char, ask: &Ask) -> Option<Value> {
+    let mut properties = ask.unit.as_deref().map(table::unit).unwrap_or_default();
+    if !ask.words.is_empty() {
+        properties.push(("mappings", tile_words(&ask.words)));
+    }
+    if !ask.steps.is_empty() {
+        properties.push(("thresholds", colours::thresholds(&ask.steps)));
+    }
+    if properties.is_empty() {
+        return None;
+    }
+    let mut settings = field_override(&letter.to_string(), properties);
+    settings["matcher"]["id"] = json!("byFrameRefID");
+    Some(settings)
 }
 
 fn options(panel: &Panel) -> Value {
@@ -151,7 +166,7 @@ fn options(panel: &Panel) -> Value {
             let sizes = if text == "value" {
                 json!({})
             } else {
-                json!({"titleSize": 13, "valueSize": 18})
+                json!({"titleSize": 13, "valueSize": 22})
             };
             json!({"text": sizes, "colorMode": colour, "graphMode": "none", "justifyMode": "auto", "orientation": "auto",
             "reduceOptions": now, "textMode": text, "wideLayout": true})

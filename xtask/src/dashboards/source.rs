@@ -29,6 +29,9 @@ pub struct Dashboard {
     /// Other programs that it needs: a selector of `up`. Those that are down are named beside the
     /// exporters.
     pub others: Option<String>,
+    /// How many panels come before that of the exporters.
+    #[serde(default = "one")]
+    pub(super) exporters_after: usize,
     /// Its variables, in order. The data source and `job` are added before them. Without any, the
     /// dashboard always shows everything.
     #[serde(default)]
@@ -39,6 +42,10 @@ pub struct Dashboard {
 
 fn six_hours() -> String {
     "6h".to_owned()
+}
+
+fn one() -> usize {
+    1
 }
 
 /// A variable, which is selected at the top of the dashboard.
@@ -55,7 +62,8 @@ pub struct Variable {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Row {
-    /// Its title.
+    /// Its title. The first row has none, which leaves the first screen to the panels.
+    #[serde(default)]
     pub row: String,
     /// Its panels, from left to right.
     pub panels: Vec<Panel>,
@@ -143,6 +151,12 @@ pub struct Ask {
     /// not known. Then the number is not shown in green. The default is `@gaps` of the panel's
     /// roles.
     pub gaps: Option<String>,
+    /// For a value that not every house or row has: has a series wherever it should be there.
+    /// Elsewhere the tile is left out, or the cell has a dash.
+    pub(super) has: Option<String>,
+    /// For a tile for each thing among other tiles: the label that names a thing, a selector as in
+    /// [`Panel::known`], and the role. A house without such things has no tile.
+    pub(super) each: Option<(String, String, String)>,
     /// The unit of this tile, if not that of the panel.
     pub unit: Option<String>,
     /// The colours of this tile, if not those of the panel.
@@ -170,6 +184,11 @@ pub struct Column {
     /// Colours with their thresholds, as in a panel.
     #[serde(default)]
     pub steps: Vec<String>,
+    /// The digits after the point, if not those of its unit.
+    pub(super) decimals: Option<u8>,
+    /// Draws a share from 0 to 1 as a bar.
+    #[serde(default)]
+    pub(super) bar: bool,
     /// How many characters must fit.
     pub fits: Option<usize>,
     /// Shows what is wrong instead of the name of an alert, as a link to its runbook.
@@ -206,7 +225,7 @@ impl Dashboard {
     }
 
     /// Fills in the texts of the columns with [`Column::runbooks`]: `problems` has a sentence for
-    /// each alert.
+    /// each alert. A cell cannot show Markdown.
     #[must_use]
     pub fn with_problems(mut self, problems: &BTreeMap<String, String>) -> Self {
         let columns = self
@@ -217,7 +236,7 @@ impl Dashboard {
         for column in columns.filter(|column| column.runbooks) {
             column.words = problems
                 .iter()
-                .map(|(name, text)| (name.clone(), format!("{text} text")))
+                .map(|(name, text)| (name.clone(), text.replace('`', "") + " text"))
                 .collect();
         }
         self

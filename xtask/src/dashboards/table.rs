@@ -8,8 +8,10 @@ use super::source::{Column, Kind, PAGE, Panel};
 
 /// The characters of a label that fit, unless its column says otherwise.
 const LABEL: usize = 7;
-/// The characters of a number with its unit, such as `4.29 weeks`.
+/// The characters of a number with its unit, such as `59 minutes`.
 const NUMBER: usize = 10;
+/// The characters that a bar and its number need.
+const BAR: usize = 12;
 /// The characters from which a text is long.
 const LONG: usize = 20;
 /// In a table with more columns, numbers leave the room to the labels.
@@ -22,30 +24,54 @@ fn pixels(characters: usize) -> usize {
     characters * 15 / 2 + 20
 }
 
-/// How a cell shows its colour: `displayMode` for Grafana 9.3, and `cellOptions` for later
-/// versions.
-fn cell(background: bool) -> (&'static str, Value) {
-    if background {
-        (
+/// How a cell shows its colour.
+#[derive(Clone, Copy)]
+enum Cell {
+    Text,
+    Background,
+    Bar,
+}
+
+/// `displayMode` for Grafana 9.3, and `cellOptions` for later versions.
+fn cell(cell: Cell) -> (&'static str, Value) {
+    match cell {
+        Cell::Text => ("color-text", json!({"type": "color-text"})),
+        Cell::Background => (
             "color-background-solid",
             json!({"type": "color-background", "mode": "basic"}),
-        )
-    } else {
-        ("color-text", json!({"type": "color-text"}))
+        ),
+        Cell::Bar => (
+            "basic",
+            json!({"type": "gauge", "mode": "basic", "valueDisplayMode": "text"}),
+        ),
     }
 }
 
-fn cell_properties(background: bool) -> [(&'static str, Value); 2] {
-    let (mode, options) = cell(background);
+fn cell_properties(kind: Cell) -> [(&'static str, Value); 2] {
+    let (mode, options) = cell(kind);
     [
         ("custom.displayMode", json!(mode)),
         ("custom.cellOptions", options),
     ]
 }
 
+/// A unit, with as many digits as a person would say. Grafana would show `5.86 weeks`.
+pub(super) fn unit(unit: &str) -> Vec<(&'static str, Value)> {
+    let decimals = match unit {
+        "volt" => 2,
+        "bytes" => 1,
+        _ => 0,
+    };
+    vec![("unit", json!(unit)), ("decimals", json!(decimals))]
+}
+
 /// The settings of all columns.
 pub(super) fn custom(panel: &Panel) -> Value {
-    let (mode, options) = cell(panel.kind == Kind::Matrix);
+    let (mode, options) = cell(if panel.kind == Kind::Matrix {
+        Cell::Background
+    } else {
+        Cell::Text
+    });
     json!({"align": "left", "cellOptions": options, "displayMode": mode, "minWidth": pixels(LABEL)})
 }
 
@@ -71,10 +97,10 @@ fn row_names(down: &str, across: &str) -> Value {
         ("mappings", colours::of_texts(&[].into())),
         (
             "custom.minWidth",
-            json!(pixels(if down == "instance" { LABEL } else { 16 })),
+            json!(pixels(if down == "instance" { LABEL } else { 22 })),
         ),
     ];
-    properties.extend(cell_properties(false));
+    properties.extend(cell_properties(Cell::Text));
     properties.push((
         "displayName",
         json!(if down == "instance" { "host" } else { down }),
@@ -94,10 +120,16 @@ fn column_override(panel: &Panel, column: &Column) -> Value {
     if missing::states(panel).is_some_and(|states| states.of == column.of) {
         words.insert(UNKNOWN.to_owned(), format!("{NO_DATA} {}", colours::GREY));
     }
+    if column.unit.as_deref() == Some("bytes") {
+        words.insert("0".to_owned(), "0 B text".to_owned());
+    }
     // The rows "none" and "no data" of a list have no numbers.
     let absent = if panel.list.is_some() { "-" } else { NO_DATA };
     let mut properties = vec![width(panel, column)];
-    match column.query() {
+    match column.query().and_then(|at| panel.ask.get(at)) {
+        Some(ask) if ask.has.is_some() => {
+            properties.push(("mappings", colours::of_optional_numbers(&words)));
+        }
         Some(_) => properties.push(("mappings", colours::of_numbers(&words, absent))),
         // An empty label is no missing value.
         None => properties.extend([
@@ -105,19 +137,32 @@ fn column_override(panel: &Panel, column: &Column) -> Value {
             ("noValue", json!("-")),
         ]),
     }
-    properties.extend(column.unit.as_ref().map(|unit| ("unit", json!(unit))));
+    properties.extend(column.unit.as_deref().map(unit).unwrap_or_default());
+    properties.extend(column.decimals.map(|digits| ("decimals", json!(digits))));
     if !column.steps.is_empty() {
         properties.push(("thresholds", colours::thresholds(&column.steps)));
     }
     if column.runbooks {
         // The command `dashboards` and the chart fill this in, if they know where the runbooks are.
         properties.push(("links", json!([])));
-    } else if !column.steps.is_empty()
-        || words.values().any(|word| colours::split(word).1 != "text")
-    {
-        properties.extend(cell_properties(true));
+    } else if column.bar {
+        // Whether it is too full is for the rules to say, so a bar has one colour.
+        let colour = json!({"mode": "fixed", "fixedColor": "blue"});
+        properties.extend([("color", colour), ("min", json!(0)), ("max", json!(1))]);
+        properties.extend(unit("percentunit"));
+        properties.extend(cell_properties(Cell::Bar));
+    } else if is_verdict(panel, column) {
+        properties.extend(cell_properties(Cell::Background));
     }
     field_override(&column.heading, properties)
+}
+
+/// Whether it is the first column, and has colours.
+fn is_verdict(panel: &Panel, column: &Column) -> bool {
+    let mut colours = column.words.values().map(|word| colours::split(word).1);
+    let is_coloured = !column.steps.is_empty() || colours.any(|colour| colour != "text");
+    let first = panel.columns.first();
+    is_coloured && first.is_some_and(|first| first.of == column.of)
 }
 
 /// Grafana gives equal parts of the room to the columns that have only a least width. The verdict
@@ -133,19 +178,22 @@ fn width(panel: &Panel, column: &Column) -> (&'static str, Value) {
         .as_deref()
         .filter(|unit| !["percentunit", "celsius", "volt"].contains(unit))
         .map(|_| NUMBER);
+    // A heading is bold, and Grafana gives the verdict no pixel more.
+    let heading = column.heading.chars().count() + usize::from(is_verdict(panel, column));
     let longest = words
         .chain(number)
         .chain(column.fits)
-        .fold(column.heading.chars().count().max(LABEL), usize::max);
-    let is_coloured = !column.steps.is_empty() || !column.words.is_empty();
-    let is_verdict = is_coloured
-        && panel
-            .columns
-            .first()
-            .is_some_and(|first| first.of == column.of);
+        .fold(heading.max(LABEL), usize::max);
+    // Bars take all the room that is left.
+    if column.bar {
+        return ("custom.minWidth", json!(pixels(longest.max(BAR))));
+    }
     let (room, _) = panel.size();
     let is_crowded = panel.columns.len() > if room < PAGE { FEW } else { FEW_ON_A_PAGE };
-    let is_fixed = is_verdict || longest > LONG || (column.query().is_some() && is_crowded);
+    let has_bars = panel.columns.iter().any(|column| column.bar);
+    let is_fixed = is_verdict(panel, column)
+        || longest > LONG
+        || (column.query().is_some() && (is_crowded || has_bars));
     (
         if is_fixed {
             "custom.width"
@@ -166,9 +214,40 @@ pub(super) fn transformations(panel: &Panel) -> Vec<Value> {
             .collect(),
         Kind::Table => {
             let join = (panel.ask.len() > 1).then(|| json!({"id": "merge", "options": {}}));
-            join.into_iter().chain(select_columns(panel)).collect()
+            let steps = join.into_iter().chain(sorted(panel));
+            steps.chain(select_columns(panel)).collect()
         }
         Kind::Stat | Kind::Lines | Kind::Timeline => Vec::new(),
+    }
+}
+
+/// The worst state first, and rows of one state by their names. Prometheus sorts those by chance.
+/// Grafana sorts by one field at a time, and keeps the order of equal rows.
+fn sorted(panel: &Panel) -> Vec<Value> {
+    let by = |field: &str, desc: bool| json!({"id": "sortBy", "options": {"sort": [{"field": field, "desc": desc}]}});
+    let names = panel.by.iter().rev().map(|label| by(label, false));
+    match missing::states(panel) {
+        Some(states) => {
+            let worst = by(&name(panel, states), missing::is_worst_highest(states));
+            names.chain([worst]).collect()
+        }
+        None if panel
+            .columns
+            .first()
+            .is_some_and(|first| panel.by.contains(&first.of)) =>
+        {
+            names.collect()
+        }
+        None => Vec::new(),
+    }
+}
+
+/// The name that Grafana gives to the field of a column.
+fn name(panel: &Panel, column: &Column) -> String {
+    match column.query() {
+        Some(_) if panel.ask.len() > 1 => format!("Value #{}", column.of),
+        Some(_) => "Value".to_owned(),
+        None => column.of.clone(),
     }
 }
 
@@ -178,12 +257,8 @@ fn matrix(down: &str, across: &str) -> Value {
 
 /// Selects, orders and renames the columns of a table.
 fn select_columns(panel: &Panel) -> [Value; 2] {
-    let name = |column: &Column| match column.query() {
-        Some(_) if panel.ask.len() > 1 => format!("Value #{}", column.of),
-        Some(_) => "Value".to_owned(),
-        None => column.of.clone(),
-    };
-    let names: Vec<String> = panel.columns.iter().map(name).collect();
+    let names = panel.columns.iter().map(|column| name(panel, column));
+    let names: Vec<String> = names.collect();
     let order: Map<String, Value> = names
         .iter()
         .enumerate()

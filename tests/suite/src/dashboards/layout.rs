@@ -55,6 +55,16 @@ fn table(panel: &Value) -> Vec<String> {
         .collect();
     let coloured = |column: &Value| column["custom.cellOptions"]["type"] == "color-background";
     let in_old = |column: &Value| column["custom.displayMode"] == "color-background-solid";
+    let is_bar = |column: &Value| column["custom.cellOptions"]["type"] == "gauge";
+    let is_old_bar = |column: &Value| column["custom.displayMode"] == "basic";
+    // Without limits, Grafana draws the largest value of a table as a full bar.
+    let is_plain_share = |column: &Value| {
+        column["min"] == 0 && column["max"] == 1 && column["color"]["mode"] == "fixed"
+    };
+    let is_scaled = |column: &Value| {
+        let unit = column["unit"].as_str();
+        unit.is_some_and(|unit| unit != "none")
+    };
     let room = panel["gridPos"]["w"].as_u64().unwrap_or_default() * COLUMN - BORDER;
     let (phone, desktop) = (
         widths(&columns, PHONE)
@@ -73,6 +83,30 @@ fn table(panel: &Value) -> Vec<String> {
                 .iter()
                 .any(|column| coloured(column) != in_old(column)),
             "no colours in Grafana 9.3".to_owned(),
+        ),
+        (
+            columns
+                .iter()
+                .any(|column| is_bar(column) != is_old_bar(column)),
+            "no bar in Grafana 9.3".to_owned(),
+        ),
+        (
+            columns
+                .iter()
+                .any(|column| is_bar(column) && !is_plain_share(column)),
+            "a bar is no share in one colour".to_owned(),
+        ),
+        (
+            columns
+                .iter()
+                .any(|column| is_scaled(column) && column["decimals"].is_null()),
+            "a number is not rounded".to_owned(),
+        ),
+        (
+            columns
+                .iter()
+                .any(|column| column["mappings"].to_string().contains('`')),
+            "a cell has a backtick".to_owned(),
         ),
         (
             phone > PHONE,
@@ -115,15 +149,22 @@ mod tests {
     fn each_mistake_is_found() {
         let names = json!({"indexByName": {"a": 0, "b": 1, "c": 2}, "renameByName": {"a": "A", "b": "B", "c": "C"}});
         let colour = json!({"id": "custom.cellOptions", "value": {"type": "color-background"}});
+        let raw = json!([{"id": "custom.cellOptions", "value": {"type": "gauge"}}, {"id": "unit", "value": "s"},
+            {"id": "mappings", "value": [{"options": {"1": {"text": "`df`"}}}]}]);
         let dashboard = json!({"uid": "d", "panels": [
             {"type": "state-timeline", "title": "L", "fieldConfig": {"defaults": {"color": {"mode": "thresholds"}}}},
             {"type": "table", "title": "T", "gridPos": {"w": 6}, "transformations": [{"options": names}],
-                "fieldConfig": {"defaults": {}, "overrides": [{"matcher": {"options": "C"}, "properties": [colour]}]}},
+                "fieldConfig": {"defaults": {}, "overrides": [{"matcher": {"options": "C"}, "properties": [colour]},
+                    {"matcher": {"options": "B"}, "properties": raw}]}},
         ]});
         let expected = [
             "d: L: thresholds replace the states",
             "d: T: the verdict is not first",
             "d: T: no colours in Grafana 9.3",
+            "d: T: no bar in Grafana 9.3",
+            "d: T: a bar is no share in one colour",
+            "d: T: a number is not rounded",
+            "d: T: a cell has a backtick",
             "d: T: the first columns need 450 of 342 pixels on a phone",
             "d: T: the columns need 450 of 342 pixels",
         ];

@@ -99,12 +99,12 @@ impl Moment {
 
     fn tiles(self, panel: &Value) -> Result<Vec<String>> {
         let mut lines = Vec::new();
-        for query in queries::in_panel(panel) {
+        for (letter, query) in ('A'..='Z').zip(queries::in_panel(panel)) {
             for (labels, value) in self.ask(&query.expr)? {
                 let name = legend(&query.legend, &labels);
                 lines.push(format!(
                     "{name} {}",
-                    shown(&settings(panel, &name), Some(&value))
+                    shown(&settings(panel, &letter.to_string()), Some(&value))
                 ));
             }
         }
@@ -203,8 +203,8 @@ fn legend(format: &str, labels: &Row) -> String {
         .to_owned()
 }
 
-/// The settings of the field with this name; those of a table's cells have keys like
-/// `custom.width`.
+/// The settings of the field with this name, or of the tiles of the query with this letter. Those
+/// of a table's cells have keys like `custom.width`.
 pub(super) fn settings(panel: &Value, name: &str) -> Value {
     let mut settings = panel["fieldConfig"]["defaults"].clone();
     for (key, value) in settings["custom"].as_object().cloned().unwrap_or_default() {
@@ -222,13 +222,14 @@ pub(super) fn settings(panel: &Value, name: &str) -> Value {
 /// The text of a value, and its colour if it has one. Without a mapping, a text or a missing value
 /// has the lowest colour.
 fn shown(settings: &Value, value: Option<&String>) -> String {
+    let special = if value.is_some() { "nan" } else { "null" };
     let value = value.filter(|value| !["NaN", ""].contains(&value.as_str()));
     let number = value.and_then(|value| value.parse::<f64>().ok());
     let mapped = list(settings, "mappings")
         .into_iter()
         .find_map(|mapping| match value {
             Some(value) if mapping["type"] == "value" => mapping["options"].get(value).cloned(),
-            None if mapping["options"]["match"] == "null+nan" => {
+            None if text(&mapping["options"], "match").contains(special) => {
                 Some(mapping["options"]["result"].clone())
             }
             _ => None,

@@ -256,7 +256,7 @@ impl Scraped {
             &["Alerts: warning <orange> | ZfsPoolDegraded | disk-gone tank"],
         )?;
         self.machines[DEGRADED].1.terminate(DEFAULT_TIMEOUT)?;
-        let alert = "Alerts: no data <grey> | ZfsPoolDegraded | disk-gone tank | warning";
+        let alert = "Alerts: no data <grey> | ZfsPoolDegraded | disk-gone tank";
         self.wait_until_shown("gjallarhorn-house", &[alert])?;
         let grey = [
             "Exporters: exporter down <red> | disk-gone",

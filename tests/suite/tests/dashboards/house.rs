@@ -18,7 +18,7 @@ use super::installed::Rules;
 /// Unpacking a package for the first time may need the network.
 const START: Duration = Duration::from_secs(300);
 /// The seconds of a situation. It is healthy at first.
-const LENGTH: u64 = 1800;
+pub(super) const LENGTH: u64 = 1800;
 /// The start of the first situation. The next one is eight days later, which is more than any query
 /// looks back.
 const FIRST: u64 = 1_700_006_400;
@@ -87,6 +87,7 @@ gjallarhorn_build_info{version="0.2.0"} 1
 gjallarhorn_role_expected{role="ROLE"} 1
 gjallarhorn_role_active{role="ROLE"} 1
 gjallarhorn_source_up{role="ROLE",source="files"} 1
+gjallarhorn_source_duration_seconds{role="ROLE",source="files"} 0.001
 gjallarhorn_source_state{role="ROLE",source="files",state="ok"} 1
 gjallarhorn_source_last_success_timestamp_seconds{role="ROLE",source="files"} <now>
 "#;
@@ -120,8 +121,8 @@ impl House {
     }
 
     /// `[JOB INSTANCE]` selects a target. Then `SERIES VALUE` sets a sample, `page FILE` all those
-    /// of a file, and `drop START` removes the series that start so. `down` leaves only `up 0`, and
-    /// `---` is the end. `alert …` sets the series of [`Rules::series`].
+    /// of a file, and `drop START` removes the series that start so. `down` leaves only `up 0`,
+    /// `absent` nothing, and `---` is the end. `alert …` sets the series of [`Rules::series`].
     fn change(&mut self, lines: &str, rules: &Rules) -> Result<()> {
         let mut target = (String::new(), String::new());
         for line in lines
@@ -139,6 +140,7 @@ impl House {
             let samples = self.0.entry(target.clone()).or_default();
             match line.split_once(' ') {
                 None if line == "down" => *samples = [("up".to_owned(), "0".to_owned())].into(),
+                None if line == "absent" => samples.clear(),
                 Some(("drop", start)) => samples.retain(|series, _| !series.starts_with(start)),
                 Some(("alert", alert)) => {
                     for series in rules.series(alert)? {

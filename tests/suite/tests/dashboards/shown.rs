@@ -10,12 +10,19 @@ use gjallarhorn_suite::dashboards::queries;
 use gjallarhorn_suite::dashboards::reading::Moment;
 use serde_json::Value;
 
-use super::house::{Situation, Stored};
+use super::house::{LENGTH, Situation, Stored};
 use super::installed::Rules;
 
-/// The name of a situation, its file, for how many seconds it has lasted, and the colours that no
-/// panel may have.
-const SITUATIONS: [(&str, &str, u64, &[&str]); 9] = [
+/// The name of a situation, its file, for how many seconds it has lasted, and the colours or words
+/// that no panel may have.
+const SITUATIONS: [(&str, &str, u64, &[&str]); 10] = [
+    // It has been so from the start, so nothing is remembered of the other parts.
+    (
+        "one server",
+        include_str!("situations/one-server.txt"),
+        LENGTH,
+        &["no data", "<red>", "<orange>", "<yellow>"],
+    ),
     (
         "healthy",
         include_str!("situations/healthy.txt"),
