@@ -1234,10 +1234,6 @@ alerts:
         or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
       annotations:
         condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - <<percent>> and (host_filesystem_avail_bytes < <<gibibytes>> * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < <<percent_free>>)
-        summary: |-
-          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-          {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
-          {{- else }}more than <<percent>>% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
   HostDiskFull:
     set: essential
     file: hosts

@@ -616,7 +616,7 @@ groups:
       action: |-
         {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item) -}}
         See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
-        {{- else }}Then start the backup by hand and read its output.{{ end }}
+        {{- else }}If the data is mounted, start the backup by hand and read its output.{{ end }}
         {{- if $labels.item }} If it has ended for good, add it to `retired` of the target.{{ end }}
       condition: backup_deadline_timestamp_seconds < time()
       description: |-
@@ -644,7 +644,7 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.
+        Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
         {{- else -}}
         Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
       condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
@@ -776,7 +776,8 @@ groups:
     annotations:
       action: |-
         See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
-        {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Claims:{{ range . }} {{ .Labels.part }}{{ end }}{{ else }} Then `restic check`.{{ end }}
+        {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
+        {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
       condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
       description: Where some files are damaged, others may be. New backups can depend on them too.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -1266,7 +1267,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
+      action: 'Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
       condition: backup_data_state{state="dropped"} == 1
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -1288,7 +1289,7 @@ groups:
       alert_id: ''
       severity: info
     annotations:
-      action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
+      action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
       condition: backup_data_state{state="none"} == 1
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -424,7 +424,9 @@ groups:
       runbook_url: /runbooks/HostDiskFull
       summary: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        {{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB left on {{ reReplaceAll "^/?$" "the system disk" $labels.alert_subject }}, programs fail when it is full. Delete files
+        {{ stripPort $labels.instance }}: {{ reReplaceAll "^/?$" "the system disk" $labels.alert_subject }} is {{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
+        {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
+        {{ printf "%.0f" (first .).Value }} %{{ else }}almost{{ end }} full, only {{ printf "%.1f" $value }} GiB left. Delete files before programs fail
 
   # HostDiskFilling, from rules/source/essential/hosts.yaml
   - alert: HostDiskFilling
@@ -448,7 +450,9 @@ groups:
       summary: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
-        {{- else }}more than 90% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
+        {{- else }}{{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
+        {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
+        {{ printf "%.0f" (first .).Value }} %{{ else }}almost{{ end }} full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
 
   # HostInodesLow, from rules/source/essential/hosts.yaml
   - alert: HostInodesLow

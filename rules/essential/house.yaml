@@ -602,7 +602,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.'
+      action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.'
       condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
       description: Certificates are renewed weeks before their end. This one was not.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

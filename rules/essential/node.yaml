@@ -253,7 +253,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Get the commands that turn it off for good: `gjallarhorn-exporter explain node`. `swapoff -a` lasts only until the next boot.'
+      action: 'After `swapoff`, swap is back at the next boot. Get the commands that turn it off for good: `gjallarhorn-exporter explain node`.'
       condition: node_conformity_ok{check="swap_off"} == 0
       description: 'Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does not refuse to run with swap.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -648,7 +648,7 @@ groups:
       action: |-
         {{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
         A start does not repair {{ (first .).Labels.node }}: {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}.
-        {{- else }}Bring back the node that is named: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.
+        {{- else }}Bring back the node that is named{{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}: start its etcd, or read its log{{ else }}. Run there: `microk8s start`{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.
       condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3
       description: 'Just enough voters are left for a quorum.{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} `microk8s status` still says "high-availability: yes".{{ end }}'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -729,7 +729,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On that node: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}, or switch it on. Do not restart any other node until it is back.'
+      action: 'Switch that node on. If it is on, {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd there{{ else }}run there: `microk8s start`{{ end }}. Do not restart any other node until it is back.'
       condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster) (quorum_voters)
       description: |-
         A voter of the cluster's datastore is not responding.

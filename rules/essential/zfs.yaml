@@ -659,7 +659,7 @@ groups:
         {{- "" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p) }} Failed: {{ range $at, $disk := sortByLabel "name" . }}{{ if $at }}; {{ end }}{{ .Labels.name }}{{ end }}.{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, UNAVAILABLE alert cleared'
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, unavailable pool alert cleared'
       runbook_url: /runbooks/ZfsPoolUnavailable
       summary: |-
         {{ stripPort $labels.instance }}: pool {{ $labels.pool }} cannot be opened, its data is unavailable
@@ -743,10 +743,10 @@ groups:
       description: |-
         {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
-        One vdev of {{ $labels.pool }} has no redundancy left. If another of its disks fails, the whole pool is lost.
-        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
-        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}).{{ end }}{{ end }}
+        If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}{{ if $new }}, guid {{ .Labels.guid }}{{ end }}).{{ end }}{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared'
       runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -797,11 +797,11 @@ groups:
       description: |-
         {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
-        {{ $labels.pool }} still serves all its data, but with fewer sound disks than it was built with.
-        {{- if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p) }} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{ end }}
-        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
-        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}).{{ end }}{{ end }}
+        {{ $labels.pool }} {{ if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p) }}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.
+        {{- else }}is DEGRADED, but still serves all its data.{{ end }}
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}{{ if $new }}, guid {{ .Labels.guid }}{{ end }}).{{ end }}{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared'
       runbook_url: /runbooks/ZfsPoolDegraded
@@ -893,7 +893,7 @@ groups:
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
         {{ range $info }}The disk ({{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} has had read, write or checksum errors {{ if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev) }}that `zpool status` no longer shows{{ else }}since the pool was imported or last cleared{{ end }}. ZFS repaired what it could from the other disks.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
@@ -944,7 +944,7 @@ groups:
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
         {{ range $info }}The disk ({{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
@@ -982,8 +982,8 @@ groups:
         {{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool }} fails, nothing takes its place.
         {{- else }}The data of {{ $labels.pool }} is safe, reading it may be slower.{{ end }}
         {{- range $info }} Disk: {{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
-        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}.{{ end }}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}.{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
@@ -1046,7 +1046,7 @@ groups:
         {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
         {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
-        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. See what all up to one would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{ end }}.
+        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
       condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
       description: |-
         ZFS slows down above 90 %, and writes fail when the pool is full.
@@ -1056,7 +1056,7 @@ groups:
       runbook_url: /runbooks/ZfsPoolCapacity
       summary: |-
         {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
-        {{- reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
+        {{- reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
 
   # ZfsPoolFull, from rules/source/essential/zfs.yaml
   - alert: ZfsPoolFull
@@ -1070,7 +1070,7 @@ groups:
         {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
         {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
-        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. See what all up to one would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{ end }}.
+        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
       condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
       description: |-
         The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
@@ -1080,4 +1080,4 @@ groups:
       runbook_url: /runbooks/ZfsPoolFull
       summary: |-
         {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
-        {{- reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
+        {{- reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}

@@ -508,13 +508,13 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Delete something in the app, or make the volume larger: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`, `spec.resources.requests.storage`.'
+      action: 'Delete something in the app, or raise `spec.resources.requests.storage`: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.'
       condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5
       description: A database on a full volume stops, and may not start again before there is space.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: full volume alert cleared'
       runbook_url: /runbooks/VolumeFull
-      summary: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: volume is almost full ({{ printf "%.0f" $value }}% left), its app stops next. Make it larger'
+      summary: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: volume is {{ range query (printf "vector(100 - %f)" $value) }}{{ printf "%.0f" .Value }}{{ end }} % full, its app stops next. Make it larger'
 
   # CronJobFailing, from rules/source/house/kubernetes.yaml
   - alert: CronJobFailing

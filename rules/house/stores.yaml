@@ -244,7 +244,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.job }}: full MinIO alert cleared'
       runbook_url: /runbooks/MinioFull
-      summary: '{{ $labels.job }}: MinIO is almost full ({{ printf "%.0f" $value }}% left), backups fail next. Delete old ones'
+      summary: '{{ $labels.job }}: MinIO is {{ range query (printf "vector(100 - %f)" $value) }}{{ printf "%.0f" .Value }}{{ end }} % full, backups fail next. Delete old ones'
 
   # MinioDriveOffline, from rules/source/house/stores.yaml
   - alert: MinioDriveOffline

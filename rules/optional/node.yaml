@@ -243,7 +243,7 @@ groups:
       alert_id: ''
       severity: info
     annotations:
-      action: 'Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands.'
+      action: 'See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.'
       condition: node_conformity_ok{check="swap_stays_off"} == 0
       description: Swap is off now, but something on this host turns it on at boot.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -64,7 +64,7 @@ tests:
               evidence: "fault 900 900 ZfsQuotaNearlyFull/warning/gjallarhorn-exporter/odin/tank/tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9\ninterval 60"
               summary: "odin: volume media/config is at 95 % of its quota. Make it larger"
               over: "odin: volume media/config, quota alert cleared"
-              action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Make the volume larger: `kubectl -n media edit pvc config`, `spec.resources.requests.storage`."
+              action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Raise `spec.resources.requests.storage` of the volume: `kubectl -n media edit pvc config`."
               description: "When tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9 reaches its quota, writes to it fail, however much space the pool has."
               condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
@@ -89,7 +89,7 @@ tests:
               evidence: "fault 900 900 ZfsQuotaNearlyFull/warning/gjallarhorn-exporter/odin/tank/tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9\ninterval 60"
               summary: "odin: volume media/config is at 95 % of its quota. Make it larger"
               over: "odin: volume media/config, quota alert cleared"
-              action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Make the volume larger: `kubectl -n media edit pvc config`, `spec.resources.requests.storage`."
+              action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Raise `spec.resources.requests.storage` of the volume: `kubectl -n media edit pvc config`."
               description: "When tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9 reaches its quota, writes to it fail, however much space the pool has."
               condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull

@@ -125,7 +125,7 @@ tests:
           - exp_labels: {severity: critical, job: j, instance: odin, pool: tank}
             exp_annotations:
               evidence: "fault 420 420 ZfsPoolFull/critical/j/odin/tank\ninterval 60"
-              summary: "odin: pool tank is 96 % full, writes will soon fail. Most is in reservations of …4c0e-9d55-3f2a8c41d7e9"
+              summary: "odin: pool tank is 96 % full, writes will soon fail. Most is in reservations of …e-9d55-3f2a8c41d7e9"
               over: "odin: pool tank, almost full alert cleared"
               action: "Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation tank`."
               description: >-

@@ -19,7 +19,7 @@ tests:
           - exp_labels: {device: "/dev/mmcblk0p2", instance: "pi-2:9100", job: node, severity: critical}
             exp_annotations:
               evidence: "fault 720 720 HostDiskFull/critical/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
-              summary: "pi-2: only 1.5 GiB left on the system disk, programs fail when it is full. Delete files"
+              summary: "pi-2: the system disk is 95 % full, only 1.5 GiB left. Delete files before programs fail"
               <<: &host_disk_full
                 over: "pi-2: full disk alert cleared"
                 action: >-

@@ -213,12 +213,12 @@ tests:
           - exp_labels: {namespace: web, persistentvolumeclaim: data-db-0, severity: warning}
             exp_annotations:
               evidence: "fault 360 360 VolumeFull/warning/web/data-db-0\ninterval 60"
-              summary: "web/data-db-0: volume is almost full (3% left), its app stops next. Make it larger"
+              summary: "web/data-db-0: volume is 97 % full, its app stops next. Make it larger"
               <<: &volume_full
                 over: "web/data-db-0: full volume alert cleared"
                 action: >-
-                  Delete something in the app, or make the volume larger: `kubectl -n web edit pvc
-                  data-db-0`, `spec.resources.requests.storage`.
+                  Delete something in the app, or raise `spec.resources.requests.storage`: `kubectl -n web edit pvc
+                  data-db-0`.
                 description: "A database on a full volume stops, and may not start again before there is space."
                 condition: '100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5'
                 runbook_url: "/runbooks/VolumeFull"

@@ -23,7 +23,7 @@ tests:
           - exp_labels: {device: "/dev/mmcblk0p2", instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
               evidence: "fault 3900 3900 HostDiskFilling/warning/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
-              summary: "pi-2: the system disk is more than 90% full, 2.7 GiB left. See what is large with du"
+              summary: "pi-2: the system disk is 91 % full, 2.7 GiB left. See what is large with du"
               over: "pi-2: the system disk, disk space alert cleared"
               action: "Find what is large: `sudo du -xh -t 10M \"/\" | sort -h | tail -20`."
               <<: &host_disk_filling

@@ -17,7 +17,7 @@ tests:
           - exp_labels: {job: minio, severity: warning}
             exp_annotations:
               evidence: "fault 1860 1860 MinioFull/warning/minio\ninterval 60"
-              summary: "minio: MinIO is almost full (4% left), backups fail next. Delete old ones"
+              summary: "minio: MinIO is 96 % full, backups fail next. Delete old ones"
               <<: &minio_full
                 over: "minio: full MinIO alert cleared"
                 action: >-

@@ -267,7 +267,7 @@ tests:
               over: "cloud: certificate alert cleared"
               <<: &certificate
                 action: >-
-                  See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.
+                  See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.
                 description: Certificates are renewed weeks before their end. This one was not.
                 condition: 'house_certificate_expiry_timestamp_seconds - time() < 7 * 86400'
                 runbook_url: /runbooks/WebsiteCertExpiring

@@ -32,8 +32,7 @@ tests:
               <<: &swap
                 over: "odrerir: swap alert cleared"
                 action: >-
-                  Get the commands that turn it off for good: `gjallarhorn-exporter explain node`. `swapoff -a` lasts only until the next
-                  boot.
+                  After `swapoff`, swap is back at the next boot. Get the commands that turn it off for good: `gjallarhorn-exporter explain node`.
                 description: >-
                   Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow.
                   MicroK8s does not refuse to run with swap.

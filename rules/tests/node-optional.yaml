@@ -24,7 +24,7 @@ tests:
               evidence: "fault 4200 4200 NodeSwapWillReturn/info/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: swap will be on again after a reboot (turned on by dphys-swapfile). Disable it first"
               over: "odrerir: swap after reboot alert cleared"
-              action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
+              action: "See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says."
               description: "Swap is off now, but something on this host turns it on at boot."
               condition: 'node_conformity_ok{check="swap_stays_off"} == 0'
               runbook_url: /runbooks/NodeSwapWillReturn
@@ -33,7 +33,7 @@ tests:
               evidence: "fault 4200 4200 NodeSwapWillReturn/info/gjallarhorn-exporter/pi-3\ninterval 60"
               summary: "pi-3: swap will be on again after a reboot. Disable it first"
               over: "pi-3: swap after reboot alert cleared"
-              action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
+              action: "See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says."
               description: "Swap is off now, but something on this host turns it on at boot."
               condition: 'node_conformity_ok{check="swap_stays_off"} == 0'
               runbook_url: /runbooks/NodeSwapWillReturn
@@ -45,7 +45,7 @@ tests:
               evidence: "fault 15000 15000 NodeSwapWillReturn/info/gjallarhorn-exporter/pi-3\ninterval 60"
               summary: "pi-3: swap will be on again after a reboot. Disable it first"
               over: "pi-3: swap after reboot alert cleared"
-              action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
+              action: "See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says."
               description: "Swap is off now, but something on this host turns it on at boot."
               condition: 'node_conformity_ok{check="swap_stays_off"} == 0'
               runbook_url: /runbooks/NodeSwapWillReturn

@@ -103,7 +103,7 @@ tests:
               summary: "microk8s: one more failure stops the cluster (pi-2 is down). Do not restart any node"
               over: "microk8s: lost HA alert cleared"
               action: >-
-                Bring back the node that is named: `microk8s start` there. Before you restart any other node, run
+                Bring back the node that is named. Run there: `microk8s start`. Before you restart any other node, run
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
@@ -136,7 +136,7 @@ tests:
               nodes: "pi-2"
               summary: "microk8s: voter pi-2 is down (timeout), 2 left. Start it, do not restart any other node"
               over: "microk8s: voter down alert cleared"
-              action: "On that node: `microk8s start`, or switch it on. Do not restart any other node until it is back."
+              action: "Switch that node on. If it is on, run there: `microk8s start`. Do not restart any other node until it is back."
               description: >-
                 A voter of the cluster's datastore is not responding. If there is a standby, it takes over within half a
                 minute.
@@ -358,7 +358,7 @@ tests:
               summary: "microk8s: one more failure stops the cluster (pi-2 cannot write). Do not restart any node"
               over: "microk8s: lost HA alert cleared"
               action: >-
-                Bring back the node that is named: `microk8s start` there. Before you restart any other node, run
+                Bring back the node that is named. Run there: `microk8s start`. Before you restart any other node, run
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
@@ -527,7 +527,7 @@ tests:
               summary: "microk8s: one more failure stops the cluster. Restart MicroK8s on pi-2, no other node"
               over: "microk8s: lost HA alert cleared"
               action: >-
-                Bring back the node that is named: `microk8s start` there. Before you restart any other node, run
+                Bring back the node that is named. Run there: `microk8s start`. Before you restart any other node, run
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".

@@ -73,7 +73,7 @@ tests:
               subjects: "pi-2"
               summary: "k3s: voter pi-2 is down, 2 left. Start it, do not restart any other node"
               over: "k3s: voter down alert cleared"
-              action: "On that node: start etcd, or switch it on. Do not restart any other node until it is back."
+              action: "Switch that node on. If it is on, start etcd there. Do not restart any other node until it is back."
               description: "A voter of the cluster's datastore is not responding."
               nodes: "pi-2"
               condition: 'max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster) (quorum_voters)'

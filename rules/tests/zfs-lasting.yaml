@@ -70,7 +70,7 @@ tests:
               summary: "odin: pool tank uses a failed disk (bay 3, serial …K7PZ). Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: Replace the disk.
-              description: "tank still serves all its data, but with fewer sound disks than it was built with. ZFS calls the disk ONLINE, but threw it out earlier or in another pool."
+              description: "tank still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsDeviceErrors

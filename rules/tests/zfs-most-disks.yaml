@@ -106,7 +106,7 @@ tests:
               over: "odin: pool tank, DEGRADED alert cleared"
               action: As the exporter says.
               description: >-
-                tank still serves all its data, but with fewer sound disks than it was built with. Disk: serial …SK08 is degraded (serial
+                tank is DEGRADED, but still serves all its data. Disk: serial …SK08 is degraded (serial
                 SK08, guid 7).
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
@@ -121,7 +121,7 @@ tests:
               over: "odin: pool tank, lost redundancy alert cleared"
               action: As the exporter says.
               description: >-
-                One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost. Disk: serial …SK08 is
+                If one more disk of the same vdev fails, all data on tank is lost. Disk: serial …SK08 is
                 degraded (serial SK08, guid 7).
               condition: zfs_vdev_redundancy_remaining <= 0
               runbook_url: /runbooks/ZfsRedundancyExhausted

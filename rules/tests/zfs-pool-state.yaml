@@ -134,7 +134,7 @@ tests:
             exp_annotations:
               evidence: "fault 60 60 ZfsPoolUnavailable/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank cannot be opened, its data is unavailable. 1 disk is missing"
-              over: "odin: pool tank, UNAVAILABLE alert cleared"
+              over: "odin: pool tank, unavailable pool alert cleared"
               action: >-
                 See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `zpool clear
                 tank`.
@@ -178,7 +178,7 @@ tests:
             exp_annotations:
               evidence: "fault 585 585 ZfsPoolUnavailable/critical/gjallarhorn-exporter/odin/broken\ninterval 15"
               summary: "odin: pool broken cannot be opened, its data is unavailable. Check cables and power"
-              over: "odin: pool broken, UNAVAILABLE alert cleared"
+              over: "odin: pool broken, unavailable pool alert cleared"
               action: >-
                 See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `zpool clear
                 broken`.

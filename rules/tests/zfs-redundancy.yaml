@@ -34,7 +34,7 @@ tests:
               <<: &words
                 over: "odin: pool tank, DEGRADED alert cleared"
                 action: &general "See which disk failed and why: `zpool status tank`. Replace it: `zpool replace tank OLD NEW`. If a resilver is running, let it finish."
-                description: "tank still serves all its data, but with fewer sound disks than it was built with."
+                description: "tank is DEGRADED, but still serves all its data."
                 condition: 'zfs_pool_state{state="degraded"} == 1'
                 runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsPoolDegraded
@@ -58,7 +58,7 @@ tests:
                 over: "odin: pool tank, lost redundancy alert cleared"
                 action: *general
                 description: >-
-                  One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost.
+                  If one more disk of the same vdev fails, all data on tank is lost.
                 condition: 'zfs_vdev_redundancy_remaining <= 0'
                 runbook_url: /runbooks/ZfsRedundancyExhausted
       - {alertname: ZfsRedundancyExhausted, eval_time: 6m30s, exp_alerts: []}
@@ -280,7 +280,7 @@ tests:
               action: >-
                 See which disk failed and why: `zpool status 'a b"} or up{x="'`. Replace it: `zpool replace 'a b"} or up{x="' OLD
                 NEW`. If a resilver is running, let it finish.
-              description: 'a b"} or up{x=" still serves all its data, but with fewer sound disks than it was built with.'
+              description: 'a b"} or up{x=" is DEGRADED, but still serves all its data.'
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
 

@@ -116,8 +116,8 @@ tests:
               summary: "odin: pool tank is 90 % full. Free space"
               over: "odin: pool tank, 90 % full alert cleared"
               action: >-
-                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. See what all up to
-                one would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has.
+                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
+                See what deleting all up to NAME would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them.
               description: "ZFS slows down above 90 %, and writes fail when the pool is full."
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90'
               runbook_url: /runbooks/ZfsPoolCapacity
@@ -147,8 +147,8 @@ tests:
               summary: "odin: pool tank is 96 % full, writes will soon fail. Free space"
               over: "odin: pool tank, almost full alert cleared"
               action: >-
-                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. See what all up to
-                one would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has.
+                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
+                See what deleting all up to NAME would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'
@@ -203,8 +203,8 @@ tests:
               summary: "odin: pool small is 100 % full, writes fail. Free space"
               over: "odin: pool small, almost full alert cleared"
               action: >-
-                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot small`. See what all up to
-                one would free: `zfs destroy -nv small@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has.
+                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot small`. Keep the last one that a replica has.
+                See what deleting all up to NAME would free: `zfs destroy -nv small@%NAME`. Without the `n`, it deletes them.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'

@@ -16,7 +16,7 @@ groups:
       action: |-
         {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item) -}}
         See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
-        {{- else }}Then start the backup by hand and read its output.{{ end }}
+        {{- else }}If the data is mounted, start the backup by hand and read its output.{{ end }}
         {{- if $labels.item }} If it has ended for good, add it to `retired` of the target.{{ end }}
       description: |-
         {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item) -}}
@@ -59,7 +59,7 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.
+        Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
         {{- else -}}
         Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
       description: This backup is in the exporter's configuration, and not one good copy of it was found.
@@ -176,7 +176,8 @@ groups:
     annotations:
       action: |-
         See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
-        {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Claims:{{ range . }} {{ .Labels.part }}{{ end }}{{ else }} Then `restic check`.{{ end }}
+        {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
+        {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
       description: Where some files are damaged, others may be. New backups can depend on them too.
       over: '{{ $labels.target }}: damaged repository alert cleared'
       runbook_url: /runbooks/BackupDamaged
@@ -373,7 +374,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
+      action: 'Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
       over: '{{ stripPort $labels.instance }}: {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}, backup alert cleared'
       runbook_url: /runbooks/BackupDataDropped
@@ -392,7 +393,7 @@ groups:
     labels:
       severity: info
     annotations:
-      action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
+      action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
       over: '{{ stripPort $labels.instance }}: {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}, backup alert cleared'
       runbook_url: /runbooks/BackupMissing

@@ -29,7 +29,9 @@ groups:
       runbook_url: /runbooks/HostDiskFull
       summary: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
-        {{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB left on {{ reReplaceAll "^/?$" "the system disk" $labels.mountpoint }}, programs fail when it is full. Delete files
+        {{ stripPort $labels.instance }}: {{ reReplaceAll "^/?$" "the system disk" $labels.mountpoint }} is {{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
+        {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
+        {{ printf "%.0f" (first .).Value }} %{{ else }}almost{{ end }} full, only {{ printf "%.1f" $value }} GiB left. Delete files before programs fail
 
   # HostDiskFilling, from rules/source/essential/hosts.yaml
   - alert: HostDiskFilling
@@ -67,7 +69,9 @@ groups:
       summary: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.mountpoint $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
-        {{- else }}more than 90% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
+        {{- else }}{{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
+        {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
+        {{ printf "%.0f" (first .).Value }} %{{ else }}almost{{ end }} full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
 
   # HostInodesLow, from rules/source/essential/hosts.yaml
   - alert: HostInodesLow

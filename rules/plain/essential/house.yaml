@@ -188,7 +188,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.'
+      action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.'
       description: Certificates are renewed weeks before their end. This one was not.
       over: '{{ $labels.target }}: certificate alert cleared'
       runbook_url: /runbooks/WebsiteCertExpiring

@@ -10,7 +10,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Get the commands that turn it off for good: `gjallarhorn-exporter explain node`. `swapoff -a` lasts only until the next boot.'
+      action: 'After `swapoff`, swap is back at the next boot. Get the commands that turn it off for good: `gjallarhorn-exporter explain node`.'
       description: 'Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does not refuse to run with swap.'
       over: '{{ stripPort $labels.instance }}: swap alert cleared'
       runbook_url: /runbooks/NodeSwapOn

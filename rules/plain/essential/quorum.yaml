@@ -130,7 +130,7 @@ groups:
       action: |-
         {{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
         A start does not repair {{ (first .).Labels.node }}: {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}.
-        {{- else }}Bring back the node that is named: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.
+        {{- else }}Bring back the node that is named{{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}: start its etcd, or read its log{{ else }}. Run there: `microk8s start`{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.
       description: 'Just enough voters are left for a quorum.{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} `microk8s status` still says "high-availability: yes".{{ end }}'
       nodes: '{{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}'
       over: '{{ $labels.cluster }}: lost HA alert cleared'
@@ -214,7 +214,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'On that node: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}, or switch it on. Do not restart any other node until it is back.'
+      action: 'Switch that node on. If it is on, {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd there{{ else }}run there: `microk8s start`{{ end }}. Do not restart any other node until it is back.'
       description: |-
         A voter of the cluster's datastore is not responding.
         {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} If there is a standby, it takes over within half a minute.{{ end }}

@@ -119,11 +119,11 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Delete something in the app, or make the volume larger: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`, `spec.resources.requests.storage`.'
+      action: 'Delete something in the app, or raise `spec.resources.requests.storage`: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.'
       description: A database on a full volume stops, and may not start again before there is space.
       over: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: full volume alert cleared'
       runbook_url: /runbooks/VolumeFull
-      summary: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: volume is almost full ({{ printf "%.0f" $value }}% left), its app stops next. Make it larger'
+      summary: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: volume is {{ range query (printf "vector(100 - %f)" $value) }}{{ printf "%.0f" .Value }}{{ end }} % full, its app stops next. Make it larger'
 
   # CronJobFailing, from rules/source/house/kubernetes.yaml
   - alert: CronJobFailing

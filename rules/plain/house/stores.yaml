@@ -18,7 +18,7 @@ groups:
       description: Whatever is stored there cannot be written when it is full.
       over: '{{ $labels.job }}: full MinIO alert cleared'
       runbook_url: /runbooks/MinioFull
-      summary: '{{ $labels.job }}: MinIO is almost full ({{ printf "%.0f" $value }}% left), backups fail next. Delete old ones'
+      summary: '{{ $labels.job }}: MinIO is {{ range query (printf "vector(100 - %f)" $value) }}{{ printf "%.0f" .Value }}{{ end }} % full, backups fail next. Delete old ones'
 
   # MinioDriveOffline, from rules/source/house/stores.yaml
   - alert: MinioDriveOffline

@@ -10,7 +10,7 @@ groups:
     labels:
       severity: info
     annotations:
-      action: 'Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands.'
+      action: 'See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.'
       description: Swap is off now, but something on this host turns it on at boot.
       over: '{{ stripPort $labels.instance }}: swap after reboot alert cleared'
       runbook_url: /runbooks/NodeSwapWillReturn

@@ -82,7 +82,7 @@ groups:
           action: >-
             See what takes up the space: `zfs list -o space,quota,refquota -r ${quoted_dataset}`.
             {{ if $labels.persistentvolumeclaim -}}
-            Make the volume larger: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`, `spec.resources.requests.storage`.
+            Raise `spec.resources.requests.storage` of the volume: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.
             {{- else -}}
             Delete something, or raise the limit: `zfs set
             {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}}

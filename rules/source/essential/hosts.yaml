@@ -41,6 +41,11 @@ groups:
       find_mount: ${current_labels}
       mount_point: $labels.alert_subject
       folder: '{{ or ${mount_point} $labels.device | reReplaceAll "^/$" "the system disk" }}'
+      how_full: >-
+        {{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
+        {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes
+        or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
+        {{ printf "%.0f" (first .).Value }} %{{ else }}almost{{ end }} full
       quoted_folder: '{{ or ${mount_point} "/" | printf "%q" }}'
       # A disk is known by its serial number.
       serials: label_replace(smartctl_device{serial_number!=""}, "alert_subject", "$1", "serial_number", "(.*)")
@@ -105,8 +110,8 @@ groups:
         annotations:
           summary: >-
             ${find_mount}
-            {{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB left on
-            {{ reReplaceAll "^/?$" "the system disk" ${mount_point} }}, programs fail when it is full. Delete files
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/?$" "the system disk" ${mount_point} }} is ${how_full},
+            only {{ printf "%.1f" $value }} GiB left. Delete files before programs fail
           over: >-
             {{ stripPort $labels.instance }}: full disk alert cleared
           action: >-
@@ -153,7 +158,7 @@ groups:
             ${find_mount}
             {{ stripPort $labels.instance }}: ${folder} is
             {{ if lt $value 0.005 }}full, nothing can be saved there
-            {{- else }}more than ${percent}% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
+            {{- else }}${how_full}, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
           over: >-
             ${find_mount}
             {{ stripPort $labels.instance }}: ${folder}, disk space alert cleared

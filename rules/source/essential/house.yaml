@@ -326,7 +326,7 @@ groups:
           over: >-
             {{ $labels.target }}: certificate alert cleared
           action: >-
-            See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.
+            See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.
           description: >-
             Certificates are renewed weeks before their end. This one was not.
           runbook_url: /runbooks/WebsiteCertExpiring

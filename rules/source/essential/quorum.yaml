@@ -244,7 +244,7 @@ groups:
             {{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
             A start does not repair {{ (first .).Labels.node }}:
             {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}.
-            {{- else }}Bring back the node that is named: {{ if ${etcd} }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run
+            {{- else }}Bring back the node that is named{{ if ${etcd} }}: start its etcd, or read its log{{ else }}. Run there: `microk8s start`{{ end }}.{{ end }} Before you restart any other node, run
             `gjallarhorn-exporter safe-to-stop NODE`.
           description: >-
             Just enough voters are left for a quorum.{{ if not (${etcd}) }} `microk8s status` still says "high-availability: yes".{{ end }}
@@ -348,7 +348,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: voter down alert cleared
           action: >-
-            On that node: {{ if ${etcd} }}start etcd{{ else }}`microk8s start`{{ end }}, or switch it on. Do not restart any other node until it is back.
+            Switch that node on. If it is on, {{ if ${etcd} }}start etcd there{{ else }}run there: `microk8s start`{{ end }}. Do not restart any other node until it is back.
           description: >-
             A voter of the cluster's datastore is not responding.
             {{- if not (${etcd}) }} If there is a standby, it takes over within half a minute.{{ end }}

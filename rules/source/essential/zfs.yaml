@@ -93,11 +93,13 @@ groups:
       # What else is known of the disk that is the dot.
       facts: >-
         {{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
-        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}
+      # The action names the first disk and has its guid, unless it is about no single disk.
       repair_list: >-
-        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is
-        {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} (${facts}).{{ end }}{{ end }}
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }}
+        {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is
+        {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} (${facts}{{ if $new }}, guid {{ .Labels.guid }}{{ end }}).{{ end }}{{ end }}
       # The disks of a pool that is out of service. The kernel may still call them online.
       lost_list: >-
         {{- "" }}${here}
@@ -124,19 +126,19 @@ groups:
       replace: >-
         {{ range $info }}${steps}{{ else }}`zpool replace ${pool} OLD NEW`{{ end }}
       described: >-
-        {{ range $info }}The disk (${facts}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
+        {{ range $info }}The disk (${facts}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
       # What takes the space of a pool, the largest part first.
       holders: query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)
       most: >-
         {{ with ${holders} }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
-        {{- reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
+        {{- reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
       free_space: >-
         {{ $set := $labels.pool }}{{ $holder := "" }}{{ with ${holders} }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
         {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation ${pool}`
         {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`.
-        See what all up to one would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them. Keep the last one that a
-        replica has{{ end }}.
+        Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without
+        the `n`, it deletes them{{ end }}.
       held_by: >-
         {{- range ${holders} }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
       # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
@@ -222,7 +224,7 @@ groups:
             . {{ .Value }} {{ if eq .Value 1.0 }}disk is{{ else }}disks are{{ end }} missing
             {{- else }}. Check cables and power{{ end }}
           over: >-
-            {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, UNAVAILABLE alert cleared
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, unavailable pool alert cleared
           action: >-
             See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run
             `zpool clear ${pool}`.
@@ -347,7 +349,7 @@ groups:
             ${repair}
           description: >-
             {{ $below := print $labels.vdev "/.*" }}${repairs}
-            One vdev of {{ $labels.pool }} has no redundancy left. If another of its disks fails, the whole pool is lost.
+            If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.
             ${repair_list}
           runbook_url: /runbooks/ZfsRedundancyExhausted
           subjects: >-
@@ -408,8 +410,8 @@ groups:
             ${repair}
           description: >-
             {{ $below := ".*" }}${repairs}
-            {{ $labels.pool }} still serves all its data, but with fewer sound disks than it was built with.
-            {{- if ${uses_failed} }} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{ end }}
+            {{ $labels.pool }} {{ if ${uses_failed} }}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.
+            {{- else }}is DEGRADED, but still serves all its data.{{ end }}
             ${repair_list}
           runbook_url: /runbooks/ZfsPoolDegraded
           subjects: >-

@@ -232,13 +232,13 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: volume is almost full ({{ printf "%.0f" $value }}% left), its
-            app stops next. Make it larger
+            {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: volume is
+            {{ range query (printf "vector(100 - %f)" $value) }}{{ printf "%.0f" .Value }}{{ end }} % full, its app stops next. Make it larger
           over: >-
             {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: full volume alert cleared
           action: >-
-            Delete something in the app, or make the volume larger:
-            `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`, `spec.resources.requests.storage`.
+            Delete something in the app, or raise `spec.resources.requests.storage`:
+            `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.
           description: >-
             A database on a full volume stops, and may not start again before there is space.
           runbook_url: /runbooks/VolumeFull

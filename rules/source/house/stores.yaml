@@ -23,7 +23,8 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.job }}: MinIO is almost full ({{ printf "%.0f" $value }}% left), backups fail next. Delete old ones
+            {{ $labels.job }}: MinIO is {{ range query (printf "vector(100 - %f)" $value) }}{{ printf "%.0f" .Value }}{{ end }} % full, backups fail next.
+            Delete old ones
           over: >-
             {{ $labels.job }}: full MinIO alert cleared
           action: >-

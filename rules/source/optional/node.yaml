@@ -27,7 +27,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: swap after reboot alert cleared
           action: >-
-            Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands.
+            See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.
           description: >-
             Swap is off now, but something on this host turns it on at boot.
           runbook_url: /runbooks/NodeSwapWillReturn

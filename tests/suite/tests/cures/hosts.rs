@@ -187,5 +187,5 @@ fn a_large_disk_rings_days_before_it_is_full_and_is_unmounted() -> Result<()> {
     host.mount(None)?;
     host.recording.begin_step();
     host.serves(with_space(host.page()?, 0.0), AFTERWARDS);
-    host.judge(&["/mnt/usb is more than 90% full, 178.8 GiB left"], REMOVED)
+    host.judge(&["/mnt/usb is 95 % full, 178.8 GiB left"], REMOVED)
 }

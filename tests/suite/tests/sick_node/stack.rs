@@ -35,7 +35,7 @@ const FAULTS: [(What, &[u8], &str); 9] = [
     (
         What::Is(Full),
         &[3],
-        "pi-3: only 0.7 GiB left on the system disk",
+        "pi-3: the system disk is 97 % full, only 0.7 GiB left",
     ),
     (What::Crashing, &[3], "keeps crashing on pi-3"),
     (What::Crashing, &[4], "Node pi-4"),

@@ -164,7 +164,7 @@ const STATES: [Case; 6] = [
     Case {
         trouble: "system disk full",
         cause: "fills an ext4 file system",
-        line: "🔴 odin: only 0.0 GiB left on the system disk, programs fail when it is full. Delete files",
+        line: "🔴 odin: the system disk is 100 % full, only 0.0 GiB left. Delete files before programs fail",
     },
     Case {
         trouble: "disk failing",

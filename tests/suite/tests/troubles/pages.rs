@@ -29,7 +29,7 @@ const CHANGES: [(&str, &str, &str, &str, Case); 5] = [
         Case {
             trouble: "volume full",
             cause: "*page* of the kubelet: a volume fills up",
-            line: "🟠 web/data-db-0: volume is almost full (3% left), its app stops next. Make it larger",
+            line: "🟠 web/data-db-0: volume is 97 % full, its app stops next. Make it larger",
         },
     ),
     (
