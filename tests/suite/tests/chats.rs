@@ -122,7 +122,7 @@ fn an_episode_is_one_message_that_is_edited_and_a_silent_reply() -> Result<()> {
         );
         assert_eq!(first.mentions, mentions);
         ensure!(
-            first.text().contains("Do: Run zpool status a>b && c."),
+            first.text().contains("Do: Run\nzpool status a>b && c"),
             "{first:?}"
         );
         ensure!(

@@ -3,7 +3,7 @@
 
 use super::content::{AlertList, Content};
 use super::message::{ChatMessage, Span};
-use super::{discord, escape, mail};
+use super::{action, discord, escape, mail};
 use crate::notification::{Kind, Notification};
 use crate::policy::Severity;
 use crate::text::{cut, fitting, units};
@@ -97,7 +97,8 @@ fn introduction(content: &Content, notification: &Notification, shows_all: bool)
     if notification.kind != Kind::Resolved
         && let Some(action) = &content.action
     {
-        paragraphs.push([vec![Span::Bold("Do: ".to_owned())], with_code(action)].concat());
+        let lines = with_code(&action::lines(action).join("\n"));
+        paragraphs.push([vec![Span::Bold("Do: ".to_owned())], lines].concat());
     }
     if shows_all && let Some(description) = &content.description {
         paragraphs.push(with_code(description));

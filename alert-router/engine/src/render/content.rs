@@ -20,6 +20,9 @@ use crate::time::{Timestamp, Zone};
 const MAX_TIMELINE: usize = 8;
 /// The most facts that are shown.
 const MAX_FACTS: usize = 5;
+/// The labels that the texts of our rules put into better words, such as the mount point for the
+/// device.
+const TOLD_IN_WORDS: [&str; 4] = ["check", "condition", "device", "state"];
 /// The longest description or action, in UTF-16 units.
 const MAX_SENTENCE: usize = 600;
 /// The longest name of a host before an action, in UTF-16 units.
@@ -112,8 +115,8 @@ impl Content {
         let delivery = group.delivery_state(&notification.attempt.target);
         let main_message = delivery.and_then(|delivery| delivery.main_message.as_ref());
         let hidden_entries = group.timeline.len().saturating_sub(MAX_TIMELINE);
+        let line = line::for_group(group, policy, notification);
         Self {
-            line: line::for_group(group, policy, notification),
             subject: subject(group, notification, &news),
             title: match (group.open, group.unknown_since()) {
                 _ if shows_news => describe::subject_of(news.clone()),
@@ -141,7 +144,8 @@ impl Content {
             },
             new_alerts: new_alerts(&news, notification),
             omissions: omissions(group, policy, notification.at),
-            facts: facts(group),
+            facts: facts(group, &line),
+            line,
             since: Some(group.started_at()),
             duration: group
                 .ended_at()
@@ -263,7 +267,7 @@ fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
 
 /// The value of the main alert and the labels that all alerts share. For other rule sets also the
 /// name of the alert, so that a person can look for help.
-fn facts(group: &Group) -> Vec<(String, String)> {
+fn facts(group: &Group, line: &str) -> Vec<(String, String)> {
     let Some(alert) = describe::main_alert(group) else {
         return Vec::new();
     };
@@ -273,9 +277,14 @@ fn facts(group: &Group) -> Vec<(String, String)> {
             .iter()
             .all(|other| other.labels.get(name) == Some(value))
     };
+    let has_own_texts = links::own_runbook(alert).is_some();
+    let is_told = |name: &str, value: &str| {
+        has_own_texts && (TOLD_IN_WORDS.contains(&name) || has_words(line, value))
+    };
     let shared = alert.labels.iter().filter(|(name, value)| {
         is_informative(&alert.labels, name) && !value.is_empty() && is_shared(name, value)
     });
+    let shared = shared.filter(|(name, value)| !is_told(name, value));
     let alertname = if describe::summary_has_place(alert) {
         None
     } else {
@@ -292,6 +301,15 @@ fn facts(group: &Group) -> Vec<(String, String)> {
     facts
         .map(|(name, value)| (cut(&name, 40), cut(&value, 120)))
         .collect()
+}
+
+/// Whether a text has these words, and not only as a part of a longer name.
+fn has_words(text: &str, words: &str) -> bool {
+    text.match_indices(words).any(|(at, _)| {
+        let after = &text[at + words.len()..];
+        text[..at].ends_with([' ', '('])
+            && (after.is_empty() || after.starts_with([' ', ',', '.', ':', ')']))
+    })
 }
 
 /// Sender, group and the id of the webhook, which `explain` accepts.

@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 
 use super::message::Link;
-use super::{line, links, unknown};
+use super::{action, line, links, unknown};
 use crate::describe;
 use crate::event::Suppression;
 use crate::names::hash;
@@ -73,6 +73,9 @@ pub struct AlertDetails {
     pub description: Option<String>,
     /// The first thing to do, with commands in backticks.
     pub action: Option<String>,
+    /// The same in lines, of which each command has its own. The first continues a heading, and
+    /// may be empty.
+    pub action_lines: Vec<String>,
     /// Its runbook: a URL, or a path on the router.
     pub runbook_url: Option<String>,
     /// Its query in Prometheus and its dashboard.
@@ -199,6 +202,7 @@ fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
             .collect(),
         description: describe::description(alert),
         action: describe::action(alert),
+        action_lines: describe::action(alert).map_or_else(Vec::new, |text| action::lines(&text)),
         runbook_url: links::runbook_url(alert, policy),
         links: links::to_other_programs(alert).collect(),
     }

@@ -8,7 +8,7 @@
 use super::content::{AlertList, Content};
 use super::line::MAX_LINE;
 use super::message::{Attachment, DiscordMessage, Embed, Field, Link};
-use super::{escape, links};
+use super::{action, escape, links};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
 use crate::text::{cut, fitting, units};
@@ -59,9 +59,14 @@ pub(super) fn render(
         };
     }
     let (description, is_complete) = description(content);
+    let mut embed = embed(content, description);
+    // The text stands right above the embed.
+    if text.contains(&embed.title) {
+        embed.title.clear();
+    }
     DiscordMessage {
         content: text,
-        embed: Some(embed(content, description)),
+        embed: Some(embed),
         links: buttons(&content.links),
         mentions,
         silent: is_silent(content, notification),
@@ -123,7 +128,7 @@ fn text(
         if notification.kind != Kind::Resolved
             && let Some(action) = &content.action
         {
-            lines.push(format!("**Do:** {}", sentence(action)));
+            lines.push(what_to_do(action));
         }
         // The main message needs no link to itself.
         if notification.edits.is_none() {
@@ -195,12 +200,7 @@ pub(super) const fn color(content: &Content) -> u32 {
 fn description(content: &Content) -> (String, bool) {
     let mut parts: Vec<String> = Vec::new();
     parts.extend(content.description.as_ref().map(|text| sentence(text)));
-    parts.extend(
-        content
-            .action
-            .as_ref()
-            .map(|action| format!("**Do:** {}", sentence(action))),
-    );
+    parts.extend(content.action.as_deref().map(what_to_do));
     let timeline = timeline(content);
     let omissions = content
         .omissions
@@ -227,6 +227,17 @@ fn description(content: &Content) -> (String, bool) {
 /// A sentence of the rule, with its commands in code spans.
 fn sentence(text: &str) -> String {
     escape_and_cut(text, MAX_SENTENCE, escape::discord_with_code)
+}
+
+/// The action, with each command on a line of its own.
+fn what_to_do(text: &str) -> String {
+    // Each line is escaped by itself, because some markup counts only at the start of a line.
+    let in_lines = |text: &str| {
+        let lines = action::lines(text);
+        let escaped = lines.iter().map(|line| escape::discord_with_code(line));
+        escaped.collect::<Vec<_>>().join("\n")
+    };
+    format!("**Do:** {}", escape_and_cut(text, MAX_SENTENCE, in_lines))
 }
 
 /// The lines of the alerts, as many as fit into `room`.

@@ -136,7 +136,7 @@ pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<Strin
 }
 
 /// The file of the runbook, if it is one of this project.
-fn own_runbook(alert: &TrackedAlert) -> Option<&str> {
+pub(super) fn own_runbook(alert: &TrackedAlert) -> Option<&str> {
     let url = annotated(alert, ["runbook_url", "runbook"])?;
     url.strip_prefix(RUNBOOKS)
         .or_else(|| url.strip_prefix(OLD_RUNBOOKS))

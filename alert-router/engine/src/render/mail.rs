@@ -3,8 +3,8 @@
 use askama::Template;
 
 use super::content::Content;
-use super::discord;
 use super::message::{Importance, MailMessage};
+use super::{action, discord};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::Severity;
 use crate::text::{cut, day_and_time, time_of_day};
@@ -66,7 +66,7 @@ fn text(content: &Content) -> String {
         content
             .action
             .as_ref()
-            .map(|action| format!("Do: {action}")),
+            .map(|action| format!("Do: {}", action::plain(action))),
     );
     parts.extend(
         content

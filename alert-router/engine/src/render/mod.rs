@@ -5,6 +5,7 @@
 //! styles, and `push` a title and plain text, for the other kinds of targets. `details` describes a
 //! group for its page. `escape` escapes text for Discord, and the template `mail.html` for a mail.
 
+mod action;
 mod chat;
 mod cluster_name;
 mod consequences;

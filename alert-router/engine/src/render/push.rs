@@ -3,7 +3,7 @@
 
 use super::content::Content;
 use super::message::{Attachment, Importance, PushMessage};
-use super::{discord, mail};
+use super::{action, discord, mail};
 use crate::notification::{Kind, Notification};
 use crate::text::fitting;
 
@@ -55,7 +55,7 @@ fn sentences(content: &Content) -> Vec<String> {
     let action = content
         .action
         .as_ref()
-        .map(|action| format!("Do: {action}"));
+        .map(|action| format!("Do: {}", action::plain(action)));
     let texts = content
         .description
         .iter()

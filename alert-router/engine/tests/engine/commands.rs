@@ -1,7 +1,7 @@
 //! The action of a message belongs to the alert that its first line begins with, and the line has a
 //! readable name for each other alert.
 
-use gjallarhorn_engine::{Alert, Kind, Notification};
+use gjallarhorn_engine::{Alert, Kind, Notification, Span};
 
 use crate::support::*;
 
@@ -123,5 +123,60 @@ fn a_pool_whose_name_begins_with_that_of_its_host_keeps_its_name() {
     assert_eq!(
         line(&[warning("a"), warning("odin-backup")]),
         "🟠 odin: 2 pools DEGRADED (a, odin-backup)"
+    );
+}
+
+/// The first message about a disk with this action.
+fn with_action(action: &str) -> (World, Notification) {
+    let mut alert = errors("odin", "tank", "serial …1");
+    alert.annotations.extend(labels(&[
+        ("action", action),
+        ("runbook_url", "/runbooks/ZfsDeviceErrors"),
+    ]));
+    let mut world = World::new(policy());
+    let message = world.receive(hook("a", &[alert])).deliver_next(&discord());
+    (world, message)
+}
+
+#[test]
+fn each_target_has_a_line_for_each_command() {
+    let (world, message) = with_action("Run `zpool clear tank`. Or else: `ls <a>`.");
+    let draft = world.engine.draft(&message);
+    let embed = draft.discord().embed.unwrap();
+    assert_eq!(
+        embed.description,
+        "**Do:** Run\n`zpool clear tank`\nOr else:\n`ls <a>`"
+    );
+    let plain = "Do: Run\nzpool clear tank\nOr else:\nls <a>";
+    assert_eq!(draft.push().text, plain);
+    assert_eq!(
+        String::from_iter(draft.chat().paragraphs[0].iter().map(Span::text)),
+        plain
+    );
+    let mail = draft.mail();
+    assert!(mail.text.contains(&format!("{plain}\n")), "{}", mail.text);
+    let html =
+        "Run<br><code>zpool clear tank</code><br>Or else:<br><code>ls &#60;a&#62;</code></p>";
+    assert!(mail.html.contains(html), "{}", mail.html);
+}
+
+#[test]
+fn words_after_a_command_do_not_become_a_heading_or_a_quote() {
+    let (world, message) = with_action("Run `a @everyone` # big. > quote");
+    let embed = world.discord(&message).embed.unwrap();
+    assert_eq!(
+        embed.description,
+        "**Do:** Run\n`a ＠everyone`\n\\# big.\n\\> quote"
+    );
+}
+
+#[test]
+fn an_embed_does_not_repeat_the_line_above_it() {
+    let (world, message) = with_action("Wait.");
+    let embed = world.discord(&message).embed.unwrap();
+    let fields = Vec::from_iter(embed.fields.iter().map(|field| field.name.as_str()));
+    assert_eq!(
+        (embed.title.as_str(), fields),
+        ("", vec!["Since", "disk", "vdev"])
     );
 }

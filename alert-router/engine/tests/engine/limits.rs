@@ -160,11 +160,13 @@ fn check_discord(message: &DiscordMessage) {
             .is_none_or(|file| file.text.len() <= 8 << 20)
     );
     let Some(embed) = &message.embed else { return };
+    // An empty title is not sent.
     assert!(
-        !embed.title.trim().is_empty() && units(&embed.title) <= 256,
+        (embed.title.is_empty() || !embed.title.trim().is_empty()) && units(&embed.title) <= 256,
         "{:?}",
         embed.title
     );
+    assert!(!embed.title.is_empty() || !embed.description.is_empty() || !embed.fields.is_empty());
     assert!(
         units(&embed.description) <= 4096
             && units(&embed.footer) <= 2048

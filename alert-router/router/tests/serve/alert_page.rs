@@ -240,3 +240,14 @@ fn the_history_filters_and_an_earlier_episode_keeps_its_page() {
         "{page}"
     );
 }
+
+#[test]
+fn each_command_of_the_action_has_a_line_of_its_own() {
+    let router = Router::with_token("");
+    let action = r#""action":"Run `ls <a>`, then `df -h`.","summary""#;
+    let body = webhook("Tank").replace(r#""summary""#, action);
+    let (code, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &body);
+    assert_eq!(code, 200);
+    let lines = "Run<br><code>ls &#60;a&#62;</code><br>then<br><code>df -h</code></p>";
+    router.until(&links(&router, "/")[0], lines);
+}

@@ -2,7 +2,7 @@
 //! with. The engine's own tests show this for each kind of message.
 
 use anyhow::{Context, Result};
-use gjallarhorn_engine::{Limits, Timestamp};
+use gjallarhorn_engine::{Limits, Preview, Timestamp};
 use gjallarhorn_suite::contract::rule_tests::{self, Expected};
 use gjallarhorn_suite::webhook::{Alert, body};
 
@@ -118,9 +118,77 @@ fn a_message_about_two_hosts_has_the_action_of_the_first_and_names_that_host() -
             .min_by_key(|host| message.line.find(host).unwrap_or(usize::MAX))
             .context("a host")?;
         let text = &message.mail.text;
-        if !text.contains(&format!("Do: For {first}: ")) || !text.contains(&first.to_uppercase()) {
+        if !text.contains(&format!("Do: For {first}:")) || !text.contains(&first.to_uppercase()) {
             findings.push(format!("{name}: {}", message.line));
         }
+    }
+    assert_eq!(findings, [""; 0]);
+    Ok(())
+}
+
+/// The message about an alert as a test of its rule expects it.
+fn message(name: &str, expected: &Expected) -> Result<Preview> {
+    let mut labels = expected.labels.clone();
+    labels.insert("alertname".to_owned(), name.to_owned());
+    let alert = Alert {
+        labels,
+        annotations: expected.annotations.clone(),
+        starts_at: "2026-01-05T02:10:00Z".to_owned(),
+        ends_at: None,
+    };
+    let webhook = gjallarhorn_engine::parse(&body(&[alert]), &Limits::default())?;
+    let now = Timestamp::from_secs(1_767_579_600);
+    gjallarhorn_engine::preview(&webhook, "am", now).context("a message")
+}
+
+#[test]
+fn the_embed_about_a_lost_disk_names_it_once_and_has_a_line_for_each_command() -> Result<()> {
+    let mut checked = 0;
+    for test in rule_tests::load(&folder())? {
+        if !["ZfsPoolDegraded", "ZfsRedundancyExhausted"].contains(&test.alertname.as_str()) {
+            continue;
+        }
+        for expected in &test.exp_alerts {
+            let embed = message(&test.alertname, expected)?.discord.embed;
+            let embed = embed.context("an embed")?;
+            let text = format!("{}\n{}", embed.title, embed.description);
+            for line in text.lines().filter(|line| line.contains('`')) {
+                assert!(line.starts_with('`') && line.ends_with('`'), "{text}");
+                assert_eq!(line.matches('`').count(), 2, "{text}");
+            }
+            let names = text.matches("bay 3, serial …K7PZ").count();
+            assert!(names <= 1, "{text}");
+            checked += names;
+        }
+    }
+    assert!(checked > 3, "only {checked} messages name the disk");
+    Ok(())
+}
+
+#[test]
+fn a_fact_has_the_wording_of_the_wall_and_the_dashboards() -> Result<()> {
+    let others = [
+        "not online",
+        "UNAVAILABLE",
+        "no redundancy left",
+        "can lose no",
+        "% free",
+        "% left",
+        "GiB left on",
+    ];
+    let mut findings = Vec::new();
+    for (name, example) in rule_tests::examples(&rule_tests::load(&folder())?) {
+        // It has no message, or its exporter does not know the size of the disk.
+        if ["Watchdog", "StoreDiskLow"].contains(&name.as_str()) {
+            continue;
+        }
+        let text = message(&name, &example)?.mail.text;
+        let labels = ["\ndevice: ", "\nstate: "];
+        let found = others
+            .iter()
+            .chain(&labels)
+            .filter(|words| text.contains(**words));
+        findings.extend(found.map(|words| format!("{name}: {words}")));
     }
     assert_eq!(findings, [""; 0]);
     Ok(())
