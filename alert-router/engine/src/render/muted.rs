@@ -1,6 +1,7 @@
 //! All that is wrong and does not ring, for the status and the weekly report.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use super::line;
 use crate::describe;
@@ -12,6 +13,10 @@ use crate::state::{Group, State, TrackedAlert};
 use crate::text::{day_and_time, duration};
 use crate::time::Timestamp;
 use crate::webhook::Alert;
+
+/// For how long a new alert may be on its way. Alertmanager waits for up to five minutes
+/// (`group_interval`) before it sends one.
+const ON_ITS_WAY: Duration = Duration::from_secs(6 * 60);
 
 /// A warning or a critical alert that does not ring, or whose return would not.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,6 +30,8 @@ pub struct Muted {
     pub severity: Severity,
     /// Its group and episode. `None` if it fires in Alertmanager, and no webhook has brought it.
     pub episode: Option<(GroupId, u64)>,
+    /// Whether it has not rung only because it is new. Alertmanager is still expected to send it.
+    pub is_on_its_way: bool,
 }
 
 /// See [`crate::Engine::muted`].
@@ -44,6 +51,7 @@ pub(crate) fn muted(
                 why,
                 severity: group.severity(),
                 episode: Some((id.clone(), group.episode)),
+                is_on_its_way: false,
             });
         }
     }
@@ -73,8 +81,12 @@ fn unsent(
             continue;
         }
         if known.insert(&alert.fingerprint) {
+            // A wrong clock may put the start into the future.
+            let age = now.since(alert.starts_at).max(alert.starts_at.since(now));
+            let is_on_its_way = suppression.is_none() && age < ON_ITS_WAY;
             let why = match suppression {
                 Some(suppression) => suppressed(*suppression, policy, now),
+                None if is_on_its_way => "new, its message is on the way".to_owned(),
                 None => "Alertmanager has not sent it".to_owned(),
             };
             unsent.push(Muted {
@@ -82,6 +94,7 @@ fn unsent(
                 why,
                 severity,
                 episode: None,
+                is_on_its_way,
             });
         }
     }

@@ -34,6 +34,8 @@ pub(crate) struct Mutes {
 #[derive(Debug, Default)]
 pub(crate) struct Listing {
     pub(crate) entries: Vec<Entry>,
+    /// The new alerts whose webhooks are on their way. They are wrong, but not muted.
+    pub(crate) arriving: Vec<Muted>,
     /// Why it may be incomplete, as a sentence.
     pub(crate) problem: Option<String>,
 }
@@ -52,9 +54,20 @@ pub(crate) struct Entry {
 }
 
 impl Listing {
-    /// The severities of the alerts that fire, and are in no message.
+    /// The severities of the muted alerts that fire, and are in no message.
     pub(crate) fn unsent(&self) -> impl Iterator<Item = Severity> {
         self.entries.iter().filter_map(|entry| entry.unsent)
+    }
+
+    /// The same with the alerts that are on their way.
+    pub(crate) fn untold(&self) -> impl Iterator<Item = Severity> {
+        let arriving = self.arriving.iter().map(|one| one.severity);
+        self.unsent().chain(arriving)
+    }
+
+    /// A line for each alert that is on its way.
+    pub(crate) fn arriving_lines(&self) -> Vec<String> {
+        self.arriving.iter().map(line).collect()
     }
 }
 
@@ -112,7 +125,9 @@ fn listing(shared: &Shared, answer: &Answer, silences: &[Standing]) -> Listing {
         .filter(|alert| alert.is_for_a_person())
         .map(|alert| (alert.with_texts(), alert.suppression(&answer.silences)))
         .collect();
-    let muted = engine.muted(now, &listed).into_iter();
+    let all = engine.muted(now, &listed).into_iter();
+    let (arriving, muted): (Vec<_>, Vec<_>) = all.partition(|one| one.is_on_its_way);
+    let muted = muted.into_iter();
     let mut entries: Vec<Entry> = muted.map(|muted| entry(&engine, muted)).collect();
     // Its alert is listed already while it fires.
     let is_idle = |silence: &&Standing| !answer.alerts().any(|one| one.is_silenced_by(&silence.id));
@@ -130,6 +145,7 @@ fn listing(shared: &Shared, answer: &Answer, silences: &[Standing]) -> Listing {
     }
     Listing {
         entries,
+        arriving,
         problem: None,
     }
 }
@@ -141,8 +157,12 @@ fn receivers(engine: &Engine) -> BTreeSet<String> {
         .collect()
 }
 
+fn line(muted: &Muted) -> String {
+    format!("{} ({})", muted.text, muted.why)
+}
+
 fn entry(engine: &Engine, muted: Muted) -> Entry {
-    let line = format!("{} ({})", muted.text, muted.why);
+    let line = line(&muted);
     match &muted.episode {
         Some((group, episode)) => Entry {
             line,

@@ -26,6 +26,8 @@ pub(crate) struct Overview {
     /// The running router may be of an earlier release.
     #[serde(default)]
     pub(crate) muted: Vec<String>,
+    #[serde(default)]
+    pub(crate) arriving: Vec<String>,
     pub(crate) watchdog_age_seconds: Option<u64>,
     pub(crate) problems: Vec<String>,
 }
@@ -100,7 +102,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     };
     let sees_all =
         problems.is_empty() && watchdog_age_seconds.is_some() && hosts.iter().all(|host| host.up);
-    let has_unsent = muted.unsent().next().is_some();
+    let has_unsent = muted.untold().next().is_some();
     let state = if has_unsent || troubles().any(|group| group.unknown_since.is_none()) {
         State::Faulty
     } else if sees_all && troubles().next().is_none() {
@@ -127,6 +129,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         hosts,
         open,
         muted: muted.entries.iter().map(|one| one.line.clone()).collect(),
+        arriving: muted.arriving_lines(),
         watchdog_age_seconds,
         problems,
     }

@@ -23,6 +23,7 @@ struct Page<'a> {
     class: &'static str,
     problems: Vec<String>,
     troubles: Vec<Problem>,
+    arriving: Vec<String>,
     muted: Vec<Entry>,
     /// The hosts that a person works on, and until when.
     maintenance: Vec<(String, Timestamp)>,
@@ -51,41 +52,64 @@ fn page_with(shared: &Shared, muted: Listing) -> String {
     let now = shared.clock.now();
     let mut problems = problems(shared);
     problems.extend(muted.problem.clone());
-    let unsent = muted.unsent().count();
+    let targets = shared.targets();
+    let senders = senders::states(shared);
+    // The title must not be green above a table that is red or empty.
+    if problems.is_empty() {
+        problems.extend(gaps(&targets, &senders));
+    }
+    let unsent = muted.untold().count();
     let groups = shared.engine().firing_groups();
     let troubles = super::problems::problems(groups);
-    let title = title(&troubles, unsent, problems.len());
     let class = match (troubles.as_slice(), problems.as_slice()) {
         _ if unsent > 0 => "bad",
         ([], []) => "good",
         (_, []) if troubles.iter().all(Problem::is_unknown) => "unknown",
         _ => "bad",
     };
-    let maintenance = shared
+    let maintenance: Vec<_> = shared
         .engine()
         .maintenance(now)
         .map(|(host, until)| (host.to_owned(), until))
         .collect();
     let warnings = shared.site().warnings.clone();
-    let (targets, senders, journal) = (shared.targets(), senders::states(shared), shared.journal());
+    let has_delivered = |(_, target): &(_, TargetStatus)| target.last_delivery_at.is_some();
+    let gets_through = targets.iter().all(has_delivered) && maintenance.is_empty();
+    let title = title(&troubles, unsent, problems.len(), gets_through);
     let page = Page {
         title: &title,
         class,
         problems,
         troubles,
+        arriving: muted.arriving_lines(),
         muted: muted.entries,
         maintenance,
         warnings,
         targets,
         senders,
-        journal,
+        journal: shared.journal(),
         now,
     };
     frame(&title, "/", AGAIN, &page.to_string())
 }
 
+/// What the tables show to be missing, as whole sentences.
+fn gaps(
+    targets: &[(TargetName, TargetStatus)],
+    senders: &BTreeMap<String, (&'static str, String)>,
+) -> Vec<String> {
+    let missed = senders.iter().filter(|(_, (class, _))| *class == "bad");
+    let mut gaps: Vec<String> = missed
+        .map(|(name, _)| format!("No webhook has arrived from {name} yet."))
+        .collect();
+    if targets.is_empty() {
+        gaps.push("No message can be sent without a target.".to_owned());
+    }
+    gaps
+}
+
 /// The title. That the router works does not mean that the cluster does.
-fn title(troubles: &[Problem], unsent: usize, problems: usize) -> String {
+fn title(troubles: &[Problem], unsent: usize, problems: usize, gets_through: bool) -> String {
     let unknown = troubles
         .iter()
         .filter(|trouble| trouble.is_unknown())
@@ -98,8 +122,9 @@ fn title(troubles: &[Problem], unsent: usize, problems: usize) -> String {
         }
     };
     match (troubles.len() - unknown + unsent, unknown) {
-        (0, 0) if problems == 0 => "Nothing is wrong, and messages get through".into(),
-        (0, 0) => "Alerts may be missing".into(),
+        (0, 0) if problems > 0 => "Alerts may be missing".into(),
+        (0, 0) if gets_through => "Nothing is wrong, and messages get through".into(),
+        (0, 0) => "Nothing is wrong".into(),
         (0, _) => format!("{} unknown", things(unknown)),
         (wrong, 0) => format!("{} wrong", things(wrong)),
         (wrong, _) => format!("{} wrong, {unknown} unknown", things(wrong)),

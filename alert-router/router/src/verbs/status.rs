@@ -52,7 +52,7 @@ fn text(overview: &Overview) -> String {
     };
     let open = overview.open.iter().map(|open| {
         format!(
-            "{} ({}{})",
+            "{} (began {} ago{})",
             open.line,
             age(open.age_seconds),
             if open.muted { ", muted" } else { "" }
@@ -81,7 +81,7 @@ fn text(overview: &Overview) -> String {
     );
     format!(
         "{title}\n{}{}{}{router}",
-        section("Open", open),
+        section("Open", open.chain(overview.arriving.clone())),
         section("Muted", overview.muted.iter().cloned()),
         section("Hosts", hosts)
     )

@@ -18,6 +18,14 @@ fn prometheus() -> String {
 pub(super) fn answering(
     result: impl Fn(&str) -> Vec<serde_json::Value> + Send + 'static,
 ) -> String {
+    serving(move |head| {
+        let result = result(head.split_once("query=").map_or("", |(_, query)| query));
+        json!({"status": "success", "data": {"resultType": "vector", "result": result}})
+    })
+}
+
+/// The URL of a server that answers the head of each request with JSON.
+pub(super) fn serving(body: impl Fn(&str) -> serde_json::Value + Send + 'static) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("binds");
     let address = listener.local_addr().expect("has an address");
     std::thread::spawn(move || {
@@ -29,10 +37,7 @@ pub(super) fn answering(
                 .map_while(Result::ok)
                 .take_while(|line| !line.is_empty())
                 .collect();
-            let result = result(head.split_once("query=").map_or("", |(_, query)| query));
-            let answer =
-                json!({"status": "success", "data": {"resultType": "vector", "result": result}})
-                    .to_string();
+            let answer = body(&head).to_string();
             let head = format!(
                 "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: {}",
                 answer.len()

@@ -126,3 +126,80 @@ fn a_host_is_one_line_and_the_watchdog_of_a_cluster_does_not_prove_its_path() {
     post(&router, "Watchdog");
     assert!(status(&router)["watchdog_age_seconds"].is_u64());
 }
+
+/// An Alertmanager with one alert that it has not sent, and which began at this time.
+fn alertmanager_with(starts_at: jiff::Timestamp) -> String {
+    let alert = json!({
+        "fingerprint": "a", "startsAt": starts_at.to_string(), "status": {"state": "active", "mutedBy": []},
+        "labels": {"alertname": "Tank", "severity": "critical"}, "annotations": {"summary": "odin: Tank is gone"},
+    });
+    let groups = json!([{"receiver": {"name": "gjallarhorn"}, "alerts": [alert]}]);
+    let address = scrapes::serving(move |head| {
+        if head.contains("/alerts/groups") {
+            groups.clone()
+        } else {
+            json!([])
+        }
+    });
+    format!("alertmanagers: ['{address}']\n")
+}
+
+#[test]
+fn a_new_alert_is_not_muted_and_one_that_stays_unsent_is() {
+    for (minutes, is_muted, why) in [
+        (0, false, "new, its message is on the way"),
+        (7, true, "Alertmanager has not sent it"),
+        (-60, true, "Alertmanager has not sent it"),
+    ] {
+        let start = jiff::Timestamp::now() - jiff::SignedDuration::from_mins(minutes);
+        let router = Router::with_token(&alertmanager_with(start));
+        let line = format!("odin: Tank is gone ({why})");
+        router.until("/", &line);
+        let page = router.ask("GET", "/", "").1;
+        assert!(page.contains("One thing is wrong"), "{page}");
+        assert_eq!(page.contains("<h2>Muted"), is_muted, "{page}");
+        let (_, text) = router.command(&["status"]);
+        let heading = if is_muted { "Muted" } else { "Open" };
+        assert!(
+            text.starts_with(&format!("Something is wrong.\n\n{heading}\n  {line}")),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn an_age_stands_apart_from_the_line() {
+    let router = Router::with_token("");
+    post(&router, "Tank");
+    router.until("/", "look at it<br><small>Open for ");
+    let (_, text) = router.command(&["status"]);
+    assert!(text.contains("look at it (began "), "{text}");
+}
+
+#[test]
+fn the_title_says_that_messages_get_through_only_while_the_page_shows_it() {
+    let router = Router::with_token("");
+    post(&router, "Watchdog");
+    router.until("/", "not tried yet");
+    router.until("/", ">Nothing is wrong</h1>");
+
+    // Without a Watchdog alert, the end of an alert needs no proof.
+    let router = Router::with_token("");
+    post(&router, "Tank");
+    router.until("/", "takes messages");
+    let end = webhook("Tank").replace("firing", "resolved");
+    let (code, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &end);
+    assert_eq!(code, 200);
+    router.until("/", ">Nothing is wrong, and messages get through</h1>");
+    let (code, text) = router.command(&["maintenance", "2h", "odin"]);
+    assert_eq!(code, Some(0), "{text}");
+    router.until("/", ">Nothing is wrong</h1>");
+}
+
+#[test]
+fn the_title_is_not_green_above_a_sender_that_was_never_heard() {
+    let router = Router::with_token("senders: {cluster: {silent_after: 1h}}\n");
+    post(&router, "Watchdog");
+    router.until("/", "No webhook has arrived from cluster yet.");
+    router.until("/", "\"bad\">Alerts may be missing</h1>");
+}

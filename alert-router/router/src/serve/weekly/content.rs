@@ -49,7 +49,7 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
     if !mutes.asks_alertmanager() {
         in_prometheus = unsent(shared, &numbers.firing);
     }
-    let mut unsent: Vec<Severity> = muted.unsent().collect();
+    let mut unsent: Vec<Severity> = muted.untold().collect();
     unsent.extend(in_prometheus.iter().map(|_| Severity::Warning));
     let unwatched = shared.engine().unwatched(Timestamp(now.0 - WEEK_MS), now);
 
@@ -95,6 +95,7 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
             loud.push(text);
         }
     }
+    loud.extend(muted.arriving_lines());
     gaps.extend(muted.entries.into_iter().map(|entry| entry.line));
     gaps.extend(in_prometheus);
     for (host, until) in shared.engine().maintenance(now) {
