@@ -59,7 +59,7 @@ const VALUES: [(&str, &str, Source); 26] = [
     ),
     ("FluxStuck", "NAMESPACE", Label("exported_namespace")),
     (
-        "CertificateNotRenewed SealedSecretFailed FluxStuck ArgoAppStuck HostUnitFailed",
+        "CertificateNotRenewed SealedSecretFailed FluxStuck ArgoAppStuck",
         "NAME",
         Label("name"),
     ),
