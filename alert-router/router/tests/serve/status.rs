@@ -191,7 +191,7 @@ fn the_title_says_that_messages_get_through_only_while_the_page_shows_it() {
     let (code, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &end);
     assert_eq!(code, 200);
     router.until("/", ">Nothing is wrong, and messages get through</h1>");
-    let (code, text) = router.command(&["maintenance", "2h", "odin"]);
+    let (code, text) = router.command(&["maintenance", "odin", "2h"]);
     assert_eq!(code, Some(0), "{text}");
     router.until("/", ">Nothing is wrong</h1>");
 }
