@@ -100,26 +100,24 @@ connect() {
 
 verify() { run snapshot verify --json --json-indent --max-errors 1 "$@" >result; }
 
-# Prints `ID PATH` for each file of each snapshot.
-files() {
+# Reads the files that have failed before, if a snapshot still has them.
+read_suspects() {
   while read -r snapshot; do
     run list --recursive --show-object-id --no-error-summary "$snapshot" || break
-  done <snapshots | sed '/\/$/d; s|  *[^/]*/| |'
-}
-
-# Reads the files that have failed before, if a snapshot still has them. Other versions of a file may share its damaged part, so they
-# become suspects too. They then keep the alert when the first version has expired.
-read_suspects() {
-  files | awk -v ids=" $suspects " 'index(ids, " " $1 " ") && !seen[$0]++' >named
+  done <snapshots | awk -v ids=" $suspects " '!/\/$/ && index(ids, " " $1 " ") && !seen[$1]++ { print "--file-id=" $1 }' >named
   [ ! -e status ] || return 1
-  if [ -s named ]; then
-    files | awk '{ id = $1; sub(/^[^ ]* /, "") } FILENAME == "named" { path[$0]; print id; next } $0 in path { print id }' named - >versions
-    [ ! -e status ] || return 1
-    suspects=$(once <versions)
-    # shellcheck disable=SC2046,SC2086 # one argument for each id
-    verify --verify-files-percent 100 --parallel 1 --file-parallelism 1 $(printf -- '--file-id=%s ' $suspects) || return 1
+  # shellcheck disable=SC2046 # one argument for each id
+  [ ! -s named ] || verify --verify-files-percent 100 --parallel 1 --file-parallelism 1 $(cat named) || return 1
+
+  # Other files, and other versions of these, may be in the same blobs.
+  run content list --long | awk -v ids=" $suspects " '{ for (i = 2; i <= NF; i++) if ($i ~ /^p/ && index(ids, " " substr($i, 1, 33) " ")) print $1 }' >named
+  [ ! -e status ] || return 1
+  # Only a reading of everything tells whether a snapshot needs what is still damaged. Velero's maintenance drops it if none does.
+  # shellcheck disable=SC2046 # one argument for each id
+  if [ -s named ] && ! run content show $(cat named) >/dev/null; then
+    rm status
+    share=100
   fi
-  suspects=''
 }
 
 # The lines as words, each once. An annotation has room for about 7,000.

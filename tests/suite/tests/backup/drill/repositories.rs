@@ -150,10 +150,7 @@ fn exactly_the_claims_of_damaged_repositories_are_named() -> Result<()> {
 
     for namespace in &damaged {
         // `mc` fails, because it cannot read the damaged blob.
-        println!(
-            "{:?}",
-            cluster.follow("### Keep what can be read", namespace)
-        );
+        println!("{:?}", cluster.follow("### Keep a copy", namespace));
         cluster.shell(&format!(
             r#"test -s "$work/damaged-{namespace}/kopia.repository""#
         ))?;
