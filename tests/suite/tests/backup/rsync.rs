@@ -118,8 +118,9 @@ const ORIGINAL: &str = r#"RANDOM=SEED
     done
     echo new | tee photos/new photos/2025/new"#;
 /// What life does to a copy, whose files are in the array `copies`.
-const HARM: [&str; 4] = [
+const HARM: [&str; 5] = [
     "true",
+    r#"for file in "${copies[@]}"; do perl -0777 -i -pe 'substr($_, 0, 1) ^= "\x01"' "$file"; touch -d 2020-01-01 "$file"; done"#,
     r#"for file in "${copies[@]}"; do ((RANDOM % 2)) || rm "$file"; done"#,
     r#"file=${copies[RANDOM % ${#copies[@]}]}; touch -r "$file" time; perl -0777 -i -pe 'substr($_, 0, 1) ^= "\x01"' "$file"; touch -r time "$file""#,
     r#"file=${copies[RANDOM % ${#copies[@]}]}; touch -r "$file" time; : >"$file"; touch -r time "$file""#,
@@ -176,11 +177,13 @@ fn one_matching_file_proves_nothing_and_other_layouts_are_refused() -> Result<()
     let temporary = temporary()?;
     shell(
         temporary.path(),
-        "mkdir home && touch -d 2026-01-01 home/{1..300}.jpg home/letter && rsync -a --exclude '*.jpg' home/ copy/",
+        "mkdir home many && touch -d 2026-01-01 {home,many}/{1..300}.jpg home/letter many/{1..3000}
+         rsync -a --exclude '*.jpg' home/ copy/ && rsync -a --exclude '*.jpg' many/ most/",
     )?;
     for (arguments, words) in [
         ("home/ copy/", "300 of the 301 files"),
         ("home copy", "300 of the 301 files"),
+        ("many/ most/", "300 of the 3300 files"),
         ("-aR home copy/", "with -R, COPY is not the same"),
         ("home/le* home/1.* copy/", "it takes one SOURCE"),
     ] {
