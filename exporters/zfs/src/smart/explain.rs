@@ -28,10 +28,16 @@ pub(super) fn text(readings: Result<&Readings, &Failure>, now: u64) -> String {
     if readings.disks.is_empty() {
         out.push_str("It has found no SATA, SAS, USB or NVMe disk.\n");
     }
-    readings
-        .disks
-        .iter()
-        .for_each(|one| disk(one, now, &mut out));
+    for one in &readings.disks {
+        disk(one, now, &mut out);
+        if one.missed_since().is_some() {
+            line(
+                "GONE",
+                "from its md array, which is not whole: cat /proc/mdstat",
+                &mut out,
+            );
+        }
+    }
     for gone in readings
         .gone
         .iter()
@@ -109,13 +115,11 @@ fn health(disk: &Disk, reading: &Reading, out: &mut String) {
         Problem::Spare => "FEW SPARE BLOCKS",
         Problem::Temperature => "TOO HOT OR TOO COLD",
     });
-    let has_pending = reading
-        .errors
-        .get(&Errors::Pending)
-        .is_some_and(|count| *count > 0);
-    let problems: Vec<&str> = problems
-        .chain(has_pending.then_some("UNREADABLE SECTORS"))
-        .collect();
+    let mut problems: Vec<&str> = problems.collect();
+    // The disk itself passes its health check with such sectors.
+    if reading.errors.get(&Errors::Pending) > Some(&0) {
+        problems.push("UNREADABLE SECTORS");
+    }
     line(
         "health",
         &if problems.is_empty() {

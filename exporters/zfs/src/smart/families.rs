@@ -21,8 +21,8 @@ families! {
     pub READ = gauge "smart_disk_read_timestamp_seconds" Seconds [serial];
     /// When the timer first found the disk.
     pub FIRST_SEEN = gauge "smart_disk_first_seen_timestamp_seconds" Seconds [serial];
-    /// When the timer first missed a disk that was read before and is not on USB. No sample once it
-    /// is back, a new disk has appeared, or `ignore` lists it.
+    /// When the timer first missed a member of a volume. No sample once it is back in the volume, a
+    /// new disk has joined, or `ignore` lists it.
     pub(crate) GONE = gauge "smart_disk_gone_timestamp_seconds" Seconds [serial, name];
     /// How many disks have a sample of `smart_disk_gone_timestamp_seconds`.
     pub(crate) GONE_COUNT = gauge "smart_disks_gone" None [];

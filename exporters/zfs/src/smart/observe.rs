@@ -17,9 +17,11 @@ pub(super) type Parsed = (Disk, Result<Option<Reading>, Failure>);
 /// The samples of all disks at `now`, in seconds since 1970.
 pub(super) fn samples(disks: &[Parsed], gone: &[Disk], now: u64) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
-    let missed = gone.iter().filter_map(Disk::missed_since);
+    // A disk that is there again may still be missed in its array.
+    let all = || gone.iter().chain(disks.iter().map(|(disk, _)| disk));
+    let missed = all().filter_map(Disk::missed_since);
     samples.push(&f::GONE_COUNT, [], missed.count() as u64);
-    for disk in gone {
+    for disk in all() {
         samples.push_some(&f::GONE, [&disk.serial, &disk.name], disk.missed_since());
     }
     for (disk, reading) in disks {
@@ -59,7 +61,8 @@ pub(super) fn samples(disks: &[Parsed], gone: &[Disk], now: u64) -> Snapshot {
 }
 
 fn health(disk: &Disk, reading: &Reading, now: u64, samples: &mut SnapshotBuilder) {
-    let (serial, is_fresh) = (disk.serial.as_str(), disk.is_fresh(now));
+    let serial = disk.serial.as_str();
+    let is_fresh = disk.is_fresh(now);
     samples.push(
         &f::FAILING,
         [serial],
@@ -83,11 +86,14 @@ fn health(disk: &Disk, reading: &Reading, now: u64, samples: &mut SnapshotBuilde
         samples.push_some(&f::ERRORS, [serial, kind.word()], count);
         samples.push_some(&f::ERRORS_NEW, [serial, kind.word()], new);
     }
-    samples.push_some(
-        &f::TEMPERATURE,
-        [serial],
-        reading.temperature.filter(|_| is_fresh).map(i64::from),
-    );
+    // Unlike the counts, a temperature changes while the disk is not asked.
+    if is_fresh {
+        samples.push_some(
+            &f::TEMPERATURE,
+            [serial],
+            reading.temperature.map(i64::from),
+        );
+    }
     samples.push_some(
         &f::WEAR,
         [serial],

@@ -126,6 +126,30 @@ fn a_new_member_of_md_counts_when_the_array_is_whole() {
 }
 
 #[test]
+fn a_member_of_md_that_is_connected_again_is_missed_until_the_array_is_whole() {
+    for is_seen_away in [true, false] {
+        let mut machine = Machine::new();
+        for (name, serial) in [("sda", "SATA0001"), ("sdb", "SATA0002")] {
+            machine.plug(name, &hard_disk(serial, 0));
+            machine.join(name, "md0");
+        }
+        machine.missed();
+        machine.unplug("sdb");
+        machine.write("sys/class/block/md0/md/degraded", "1\n");
+        if is_seen_away {
+            machine.missed();
+        }
+        machine.plug("sdc", &hard_disk("SATA0002", 0));
+        assert_eq!(machine.missed(), ["SATA0002"]);
+        assert!(machine.explain().contains("from its md array"));
+        machine.join("sdc", "md0");
+        assert_eq!(machine.missed(), ["SATA0002"]);
+        machine.write("sys/class/block/md0/md/degraded", "0\n");
+        assert_eq!(machine.missed(), [""; 0]);
+    }
+}
+
+#[test]
 fn a_new_member_may_come_some_days_before_the_old_one_goes() {
     for (days, wanted) in [(0, vec![]), (2, vec![]), (4, vec!["SAS00002"])] {
         let mut machine = perc();

@@ -2,6 +2,7 @@
 
 use super::ask::{Outcome, Run};
 use super::devices::Device;
+use super::volumes;
 use crate::disks::{Bays, Identity, Names};
 use crate::smart::parse::{self, Answer, Unread};
 use crate::smart::readings::{Disk, State, Stay};
@@ -49,7 +50,16 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
     if is_fixed && came_later && disk.stay == Stay::Free {
         disk.joined = Some(run.now);
     }
-    disk.stay = if is_fixed { Stay::Fixed } else { Stay::Free };
+    // md does not take a member back by itself. A disk that has dropped out may be there again.
+    let has_dropped_out = disk.missed_since().is_some() || (disk.stay == Stay::Fixed && !is_fixed);
+    disk.stay =
+        if has_dropped_out && !disk.is_behind_controller() && volumes::is_any_degraded(run.root) {
+            Stay::Missed(disk.missed_since().unwrap_or(run.now))
+        } else if is_fixed {
+            Stay::Fixed
+        } else {
+            Stay::Free
+        };
     let kind = disk
         .kind
         .as_ref()
