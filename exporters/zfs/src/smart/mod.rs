@@ -40,11 +40,11 @@ pub fn temperatures(root: &Path, now: Timestamp) -> BTreeMap<String, i16> {
         .map(|readings| readings.disks)
         .unwrap_or_default();
     let of = |disk: readings::Disk| {
-        let celsius = disk
-            .reading()
-            .ok()??
-            .temperature
-            .filter(|_| disk.is_fresh(now))?;
+        // An old temperature says nothing of the present one.
+        if !disk.is_fresh(now) {
+            return None;
+        }
+        let celsius = disk.reading().ok()??.temperature?;
         Some((disk.serial, celsius))
     };
     disks.into_iter().filter_map(of).collect()

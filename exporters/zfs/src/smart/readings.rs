@@ -202,12 +202,13 @@ impl Disk {
             State::Read | State::Asleep | State::Idle => {
                 let malformed = |unread: Unread| failure(FailureKind::Malformed).because(unread);
                 let mut reading = parse::answer(&self.output).reading.map_err(malformed)?;
-                reading
-                    .problems
-                    .extend(self.has_failed_test.then_some(Problem::SelfTest));
-                reading
-                    .problems
-                    .extend(self.has_failed_attribute.then_some(Problem::Health));
+                // A failure stays when a later answer lacks its log or table.
+                if self.has_failed_test {
+                    reading.problems.insert(Problem::SelfTest);
+                }
+                if self.has_failed_attribute {
+                    reading.problems.insert(Problem::Health);
+                }
                 // Sectors have not become readable because their log or table is missing.
                 let pending = self
                     .errors

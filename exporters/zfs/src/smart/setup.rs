@@ -24,10 +24,8 @@ const OFFER: &str = "A timer can read the health of the disks (SMART) every 10 m
 /// Says or asks what to do with the timer.
 pub(super) fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
     let root = setup.root;
-    let (is_enabled, is_requested) = (
-        root.join(ENABLED).is_symlink(),
-        setup.requested.contains(&"smart"),
-    );
+    let is_enabled = root.join(ENABLED).is_symlink();
+    let is_requested = setup.requested.contains(&"smart");
     if setup.is_undo && is_enabled {
         setup.print(&format!("{TIMER} will be stopped, and /{FILE} deleted.\n"))?;
         return Ok(vec![

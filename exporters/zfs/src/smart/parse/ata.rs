@@ -74,15 +74,18 @@ pub(super) fn reading(output: &Output, status: &Status) -> Reading {
             |one: &&Attribute| one.id == *id && names.iter().any(|name| one.name.starts_with(name));
         Some((*kind, count(attributes.iter().find(is_it)?)?))
     });
-    Reading {
-        problems: problems
-            .chain((!status.passed).then_some(Problem::Health))
-            .collect(),
+    let mut reading = Reading {
+        problems: problems.collect(),
         has_failed_test: self_tests(output),
         errors: errors.collect(),
         wear: wear::percent(output, attributes),
         ..Reading::default()
+    };
+    // A disk can fail its own check without a failed attribute.
+    if !status.passed {
+        reading.problems.insert(Problem::Health);
     }
+    reading
 }
 
 fn problem(attribute: &Attribute) -> Option<Problem> {
@@ -90,8 +93,11 @@ fn problem(attribute: &Attribute) -> Option<Problem> {
         None
     } else if TEMPERATURES.contains(&attribute.id) {
         Some(Problem::Temperature)
+    } else if attribute.flags.prefailure || counts_defects(attribute) {
+        Some(Problem::Health)
     } else {
-        (attribute.flags.prefailure || counts_defects(attribute)).then_some(Problem::Health)
+        // The other attributes only show age.
+        None
     }
 }
 
@@ -100,11 +106,11 @@ fn problem(attribute: &Attribute) -> Option<Problem> {
 pub(super) fn has_failed_attribute(output: Output) -> Option<bool> {
     let attributes = without_damaged_tables(output).ata_smart_attributes?.table;
     let has_thresholds = attributes.iter().any(|one| one.when_failed.is_some());
-    has_thresholds.then(|| {
-        attributes
-            .iter()
-            .any(|one| problem(one) == Some(Problem::Health))
-    })
+    if !has_thresholds {
+        return None;
+    }
+    let mut problems = attributes.iter().filter_map(problem);
+    Some(problems.any(|one| one == Problem::Health))
 }
 
 /// How many errors the log has counted, and how many of those after the first `seen` were failed

@@ -128,10 +128,8 @@ pub fn scan(text: &str) -> Result<Scan, Unread> {
         return Err(why_not(&output));
     }
     let numbers = |device: &wire::Device| {
-        let (host, disk) = (
-            device.name.strip_prefix("/dev/bus/")?,
-            device.kind.strip_prefix("megaraid,")?,
-        );
+        let host = device.name.strip_prefix("/dev/bus/")?;
+        let disk = device.kind.strip_prefix("megaraid,")?;
         host.parse().ok().zip(disk.parse().ok())
     };
     Ok(Scan {
@@ -210,11 +208,11 @@ fn output(text: &str) -> Result<Output, Unread> {
 
 fn reading(output: &Output, protocol: Option<&str>) -> Result<Reading, Unread> {
     let exit = output.smartctl.exit_status;
-    let Some(status) = output
-        .smart_status
-        .as_ref()
-        .filter(|_| exit & NOT_ASKED == 0)
-    else {
+    // A status is worth nothing if smartctl could not ask the disk.
+    if exit & NOT_ASKED != 0 {
+        return Err(why_not(output));
+    }
+    let Some(status) = &output.smart_status else {
         return Err(why_not(output));
     };
     if status.passed && exit & DISK_FAILING != 0 {

@@ -37,7 +37,11 @@ pub(super) fn reading(output: &Output, status: &Status) -> Result<Reading, Unrea
         (Errors::Media, uncorrected),
     ];
     Ok(Reading {
-        problems: (!status.passed).then_some(problem).into_iter().collect(),
+        problems: if status.passed {
+            [].into()
+        } else {
+            [problem].into()
+        },
         has_failed_test: self_tests(output)?,
         errors: errors
             .into_iter()
@@ -60,5 +64,9 @@ fn self_tests(output: &Output) -> Result<Option<bool>, Unread> {
             (2 | 6, 0) => Test::AllPassed,
             _ => Test::Other,
         });
-    Ok((!tests.is_empty()).then(|| has_failed(outcomes)))
+    // Without a log, it is not known whether a test has failed.
+    if tests.is_empty() {
+        return Ok(None);
+    }
+    Ok(Some(has_failed(outcomes)))
 }

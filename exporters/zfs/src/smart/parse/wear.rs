@@ -23,18 +23,17 @@ pub(super) fn percent(output: &Output, attributes: &[Attribute]) -> Option<u8> {
         let is_unclear = attribute.name == "SSD_Life_Left"
             && !attribute.flags.prefailure
             && attribute.raw.string == used.to_string();
-        return (!is_unclear).then_some(used);
+        return if is_unclear { None } else { Some(used) };
     }
     // smartctl 7.5 takes it from this attribute even if it does not know the disk.
     let is_guess = output.in_smartctl_database != Some(true)
         && attributes
             .iter()
             .any(|one| one.name.starts_with("Wear_Leveling"));
-    output
-        .endurance_used
-        .as_ref()
-        .filter(|_| !is_guess)?
-        .current_percent
+    if is_guess {
+        return None;
+    }
+    output.endurance_used.as_ref()?.current_percent
 }
 
 fn indicator(output: &Output) -> Option<u8> {

@@ -126,7 +126,11 @@ impl Run<'_> {
         let (answered, traffic) = known.answered.as_ref()?;
         let age = self.now.abs_diff(*answered);
         if known.state == State::Unsupported {
-            return (age < DAY).then(|| Outcome::Left(State::Unsupported, known.why.clone()));
+            // Another disk may have taken its place, so it is tried once a day.
+            if age >= DAY {
+                return None;
+            }
+            return Some(Outcome::Left(State::Unsupported, known.why.clone()));
         }
         let is_unused = traffic.is_some() && *traffic == device.traffic(self.root);
         let is_cool = known
@@ -135,17 +139,21 @@ impl Run<'_> {
             .temperature
             .is_none_or(|celsius| celsius < WARM);
         let why = "it was not used since then, and is left alone so that it can sleep";
-        (may_sleep && is_unused && is_cool && age < REST)
-            .then(|| Outcome::Left(State::Idle, why.to_owned()))
+        // A question would restart the timer after which the disk goes to sleep.
+        if may_sleep && is_unused && is_cool && age < REST {
+            return Some(Outcome::Left(State::Idle, why.to_owned()));
+        }
+        None
     }
 
     fn read(&self, device: &Device, kind: Option<&str>, may_sleep: bool) -> Outcome {
         if may_sleep {
             let knows_standby = self.scan.version.as_slice() >= KNOWS_STANDBY.as_slice();
-            match knows_standby.then(|| self.smartctl(device, kind, &UNLESS_ASLEEP)) {
-                Some(Outcome::Asked(answer, ..)) if answer.reading == Err(Unread::ModeUnknown) => {}
-                Some(outcome) => return outcome,
-                None => {}
+            if knows_standby {
+                match self.smartctl(device, kind, &UNLESS_ASLEEP) {
+                    Outcome::Asked(answer, ..) if answer.reading == Err(Unread::ModeUnknown) => {}
+                    outcome => return outcome,
+                }
             }
             if !self.is_in_use(device) {
                 let why = "it does not report whether it is asleep, so it is read only while it is in use";

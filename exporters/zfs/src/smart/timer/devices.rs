@@ -142,10 +142,20 @@ fn raid_place(root: &Root, block: &str) -> Option<RaidPlace> {
         .next()?
         .split(':')
         .map(|number| number.parse::<u16>().ok().map(u32::from));
-    let (host, channel, target) = (address.next()??, address.next()??, address.next()??);
-    let disk = (channel < PHYSICAL_CHANNELS).then_some(channel * DISKS_PER_CHANNEL + target);
+    let host = address.next()??;
+    let channel = address.next()??;
+    let target = address.next()??;
+    // The higher channels have the controller's volumes, which are no single disks.
+    let disk = if channel < PHYSICAL_CHANNELS {
+        Some(channel * DISKS_PER_CHANNEL + target)
+    } else {
+        None
+    };
     let driver = text(root, &format!("sys/class/scsi_host/host{host}/proc_name"))?;
-    (driver == "megaraid_sas").then(|| RaidPlace {
+    if driver != "megaraid_sas" {
+        return None;
+    }
+    Some(RaidPlace {
         block: block.to_owned(),
         host,
         disk,
@@ -156,20 +166,21 @@ fn raid_place(root: &Root, block: &str) -> Option<RaidPlace> {
 /// whether it is asleep.
 fn behind_raid(host: u32, disk: u32, places: &[RaidPlace]) -> Option<Device> {
     let places = || places.iter().filter(|place| place.host == host);
-    places()
-        .all(|place| place.disk != Some(disk))
-        .then(|| Device {
-            name: format!("megaraid,{disk}"),
-            key: format!("megaraid,{disk} {host}"),
-            path: format!("/dev/bus/{host}"),
-            kind: Some(format!("megaraid,{disk}")),
-            is_member: true,
-            blocks: places()
-                .filter(|place| place.disk.is_none())
-                .map(|place| place.block.clone())
-                .collect(),
-            ..Device::default()
-        })
+    if places().any(|place| place.disk == Some(disk)) {
+        return None;
+    }
+    Some(Device {
+        name: format!("megaraid,{disk}"),
+        key: format!("megaraid,{disk} {host}"),
+        path: format!("/dev/bus/{host}"),
+        kind: Some(format!("megaraid,{disk}")),
+        is_member: true,
+        blocks: places()
+            .filter(|place| place.disk.is_none())
+            .map(|place| place.block.clone())
+            .collect(),
+        ..Device::default()
+    })
 }
 
 /// Gives the `earlier` disks of a RAID controller its present number, which the kernel may choose

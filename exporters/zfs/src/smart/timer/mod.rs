@@ -67,7 +67,8 @@ pub(super) fn run_with(
     tools: &dyn Tools,
     now: u64,
 ) -> Result<String, Failure> {
-    let (path, root) = (root.join(FILE), Root::new(root));
+    let path = root.join(FILE);
+    let root = Root::new(root);
     let mut earlier = earlier(&root, &path)?;
     let mut readings = Readings {
         version: VERSION,

@@ -46,7 +46,8 @@ fn run(command: &mut Command, deadline: Duration) -> Result<String, String> {
         }
         _ => format!("cannot start smartctl: {error}"),
     })?;
-    let ((sender, receiver), pipe) = (mpsc::channel(), child.stdout.take());
+    let (sender, receiver) = mpsc::channel();
+    let pipe = child.stdout.take();
     thread::spawn(move || {
         let mut bytes = Vec::new();
         let read = pipe.map_or(Ok(0), |pipe| pipe.take(LIMIT + 1).read_to_end(&mut bytes));
