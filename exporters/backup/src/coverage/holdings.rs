@@ -9,14 +9,15 @@ use crate::config::Target;
 use crate::model::read_back::ReadBack;
 use crate::model::volumes::{VolumeCopy, Volumes};
 use crate::model::{Held, PartState, Reading, Record, Storage};
+use crate::source::Tool;
 use crate::source::store::place::storage_at;
 use crate::state::TargetState;
 
 /// What the configuration says of a target, and what it holds.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) struct Holder {
     /// The kind of its source.
-    pub(super) tool: &'static str,
+    pub(super) tool: Tool,
     /// The folder or the address of its backups.
     pub(super) location: String,
     pub(super) covers: Vec<String>,
@@ -81,7 +82,7 @@ pub(crate) struct Found {
 impl Holder {
     pub(super) fn new(target: &Target) -> Holder {
         Holder {
-            tool: target.source.kind(),
+            tool: target.source.tool(),
             location: target.source.location(),
             covers: target.covers.clone(),
             replica: target.source.replica().map(str::to_owned),
@@ -103,7 +104,11 @@ impl Holder {
 
     /// Whether it has not been read, and may hold more than is known.
     pub(super) fn is_unread(&self) -> bool {
-        let knows = ["restic", "kopia", "velero"].contains(&self.tool) || self.replica.is_some();
+        let knows = match self.tool {
+            Tool::Restic | Tool::Kopia | Tool::Velero => true,
+            Tool::Zfs => self.replica.is_some(),
+            Tool::Files | Tool::S3 | Tool::CronJobs | Tool::VolumeSnapshots | Tool::Runs => false,
+        };
         self.read.is_none() && (knows || !self.covers.is_empty())
     }
 
@@ -123,10 +128,12 @@ impl Holder {
     fn storage(&self) -> Storage {
         match self.tool {
             _ if self.location.starts_with('/') => Storage::Folder(self.location.clone()),
-            "zfs" => Storage::Pool(self.replica.as_ref().unwrap_or(&self.location).clone()),
-            "volumesnapshots" => Storage::WithOriginal,
-            "restic" | "s3" => storage_at(&self.location),
-            _ => Storage::Unknown,
+            Tool::Zfs => Storage::Pool(self.replica.as_ref().unwrap_or(&self.location).clone()),
+            Tool::VolumeSnapshots => Storage::WithOriginal,
+            Tool::Restic | Tool::S3 => storage_at(&self.location),
+            Tool::Files | Tool::Kopia | Tool::CronJobs | Tool::Velero | Tool::Runs => {
+                Storage::Unknown
+            }
         }
     }
 

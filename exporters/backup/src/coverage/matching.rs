@@ -13,6 +13,7 @@ use crate::model::coverage::{Location, Reason};
 use crate::model::original::{Dataset, Usage, Volume};
 use crate::model::read_back::Checked;
 use crate::parse::snapshot_name::matches;
+use crate::source::Tool;
 
 /// A dataset counts its metadata too: so many bytes say nothing.
 const METADATA: u64 = 1 << 20;
@@ -266,7 +267,7 @@ impl<'a> Index<'a> {
         };
         let is_refuted = match holder.tool {
             // Velero names the claims that it has. Any other can only be in it as a dump.
-            "velero" if data.claim.is_some() => {
+            Tool::Velero if data.claim.is_some() => {
                 !read.volumes.named(data.name).is_empty()
                     || !read.with_dumps.iter().any(|name| name == data.namespace())
             }
@@ -298,10 +299,12 @@ impl<'a> Index<'a> {
             .claim
             .is_some_and(|claim| matches!(claim.volume, Volume::HostPath(_)));
         let could_take = match holder.tool {
-            "velero" => data.claim.is_some() && !is_host_path,
-            "restic" => data.folder().is_some(),
-            "kopia" => data.path.is_some(),
-            _ => holder.replica.is_some() && data.dataset.is_some(),
+            Tool::Velero => data.claim.is_some() && !is_host_path,
+            Tool::Restic => data.folder().is_some(),
+            Tool::Kopia => data.path.is_some(),
+            Tool::Zfs => holder.replica.is_some() && data.dataset.is_some(),
+            // They hold only what `covers` names.
+            Tool::Files | Tool::S3 | Tool::CronJobs | Tool::VolumeSnapshots | Tool::Runs => false,
         };
         let is_before = holder
             .read
@@ -330,7 +333,7 @@ impl<'a> Index<'a> {
                 None => {}
             }
         }
-        if holder.tool == "velero" && is_host_path {
+        if holder.tool == Tool::Velero && is_host_path {
             found.causes.push((Reason::HostPath, Some(target)));
         }
         let Some(dataset) = data.whole() else { return };
@@ -346,7 +349,7 @@ impl<'a> Index<'a> {
         if let Some((folder, point)) = folder.zip(data.path.map(Path::new)) {
             found.is_copy |= folder == point;
             let is_backed_up = found.versions.iter().any(|(of, ..)| *of == target);
-            if holder.tool == "restic" && folder.parent() == Some(point) && !is_backed_up {
+            if holder.tool == Tool::Restic && folder.parent() == Some(point) && !is_backed_up {
                 found.doubts.push((Reason::HoldsBackups, Some(target)));
             }
         }

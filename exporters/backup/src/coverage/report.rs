@@ -77,7 +77,7 @@ pub(super) fn samples(rows: &[Row]) -> Snapshot {
         {
             out.push(
                 &family::DATA_COPY,
-                [kind.word(), name, target, tool, place.word()],
+                [kind.word(), name, target, tool.word(), place.word()],
                 *time,
             );
         }
@@ -250,7 +250,7 @@ fn newest(
         Location::Unknown => "perhaps on the same pool",
         Location::SamePool => "on the same pool",
     };
-    format!("{target} ({tool}), {}, {place}", since(*time, now))
+    format!("{target} ({}), {}, {place}", tool.word(), since(*time, now))
 }
 
 fn since(time: i64, now: i64) -> String {

@@ -13,6 +13,7 @@ use super::outlook::Outlook;
 use super::proven::Proven;
 use crate::config::coverage::Config;
 use crate::model::coverage::{DataType, Location, Reason, State};
+use crate::source::Tool;
 
 /// Data that is not seen, such as that of a pool which is not imported, is remembered for so many
 /// days.
@@ -50,7 +51,7 @@ impl Row {
         let outlook = outlook.map(|outlook| match (self.state, &self.copy) {
             (State::Scratch | State::Copy, _) => Outlook::default(),
             // The copy of a target that is away is only remembered.
-            (_, Some(copy)) if copy.tool != "velero" => Outlook {
+            (_, Some(copy)) if copy.tool != Tool::Velero => Outlook {
                 expiry: None,
                 ..outlook
             },
@@ -64,7 +65,7 @@ impl Row {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct DataCopy {
     pub(super) target: String,
-    pub(super) tool: String,
+    pub(super) tool: Tool,
     pub(super) time: i64,
     pub(super) deadline: i64,
     pub(super) place: Location,
@@ -141,7 +142,7 @@ impl Judge<'_> {
         let knows_volumes = self
             .holders
             .values()
-            .all(|holder| holder.tool != "velero" || holder.read.is_some());
+            .all(|holder| holder.tool != Tool::Velero || holder.read.is_some());
         let today = self.now / 86_400;
         let row = |data: &Data<'_>| {
             let remembered = memory
@@ -202,7 +203,7 @@ impl Judge<'_> {
         }
         // Its NFS server may be this machine, whose backups had it.
         if let Some(copy) = &remembered.copy
-            && ["zfs", "restic", "kopia"].contains(&copy.tool.as_str())
+            && matches!(copy.tool, Tool::Zfs | Tool::Restic | Tool::Kopia)
             && data.disks.naming == Naming::Unresolved
         {
             doubts.push((Reason::Unreadable, None));
@@ -285,7 +286,7 @@ impl Judge<'_> {
             let seen = found.checked.get(target).and_then(|checked| checked.copy);
             copies.push(DataCopy {
                 target: target.to_owned(),
-                tool: holder.tool.to_owned(),
+                tool: holder.tool,
                 time: version.time.min(seen.unwrap_or(i64::MAX)),
                 deadline: version.deadline,
                 place,

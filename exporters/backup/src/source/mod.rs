@@ -1,5 +1,6 @@
-//! Where backups are read from. Adding a kind is one line in `kinds!` below and a module with a
-//! `Config`.
+//! Where backups are read from. A new kind needs a module with a `Config`, and a line in `kinds!`
+//! below. The compiler then asks what it means for the coverage. That line also adds a variant to
+//! the released `SourceConfig`, which must first move to a module `compat`.
 //!
 //! Nothing here can change a backup: a [`Source`] only reads.
 
@@ -12,7 +13,7 @@ use gjallarhorn_service::secret::SecretFile;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use schemars::JsonSchema;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use self::target::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
 use crate::model::read_back::{ReadBack, Wanted};
@@ -149,11 +150,26 @@ macro_rules! kinds {
         /// Every kind of source.
         pub const KINDS: &[&str] = &[$(stringify!($key)),+];
 
+        /// A kind of source. It is stored as its key.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        #[serde(rename_all = "lowercase")]
+        pub(crate) enum Tool { $($variant,)+ }
+
+        impl Tool {
+            pub(crate) fn word(self) -> &'static str {
+                match self { $(Tool::$variant => stringify!($key),)+ }
+            }
+        }
+
         impl SourceConfig {
             /// The key of the configuration that makes this kind of source.
             #[must_use]
             pub fn kind(&self) -> &'static str {
-                match self { $(SourceConfig::$variant(_) => stringify!($key),)+ }
+                self.tool().word()
+            }
+
+            pub(crate) fn tool(&self) -> Tool {
+                match self { $(SourceConfig::$variant(_) => Tool::$variant,)+ }
             }
 
             fn config(&self) -> &dyn Open {
