@@ -49,10 +49,8 @@ impl Baseline {
             values.sort_unstable();
             values.get(values.len().saturating_sub(1) / 2).copied()
         };
-        let (size, files) = (
-            lower_median(|backup| backup.size),
-            lower_median(|backup| backup.files),
-        );
+        let size = lower_median(|backup| backup.size);
+        let files = lower_median(|backup| backup.files);
         let at = good.last()?.finished.as_second();
         size.or(files).map(|_| Baseline {
             at,

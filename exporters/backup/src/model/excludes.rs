@@ -49,12 +49,13 @@ impl Excludes {
             let has_exception = patterns[last..]
                 .iter()
                 .any(|pattern| pattern.is_negated && pattern.reaches(&inside));
-            return (!has_exception).then_some(true);
+            // A later pattern may take some of its files back in.
+            return if has_exception { None } else { Some(true) };
         }
         // Only restic 0.19 and later enter a folder that is both given to them and excluded.
         let is_unclear =
             excluding(&inside[..top.min(depth)]).is_some() || self.has_unnamed && depth > top;
-        (!is_unclear).then_some(false)
+        if is_unclear { None } else { Some(false) }
     }
 }
 
@@ -97,7 +98,11 @@ impl Pattern {
             .iter()
             .filter(|step| matches!(step, Step::Folders))
             .count();
-        (double_stars <= MOST_DOUBLE_STARS).then_some(Pattern {
+        // Each `**` multiplies the time that a match takes.
+        if double_stars > MOST_DOUBLE_STARS {
+            return None;
+        }
+        Some(Pattern {
             is_negated,
             is_absolute,
             steps,
@@ -150,7 +155,8 @@ impl Pattern {
 
 /// The syntax of Go's `filepath.Match`.
 fn pieces(text: &str) -> Option<Vec<Piece>> {
-    let (mut letters, mut pieces) = (text.chars().peekable(), Vec::new());
+    let mut letters = text.chars().peekable();
+    let mut pieces = Vec::new();
     let only = |letter| Piece::Text(String::from(letter));
     while let Some(letter) = letters.next() {
         pieces.push(match letter {
@@ -158,7 +164,8 @@ fn pieces(text: &str) -> Option<Vec<Piece>> {
             '?' => Piece::OneOf(true, Vec::new()),
             '\\' => only(letters.next()?),
             '[' => {
-                let (is_negated, mut ranges) = (letters.next_if_eq(&'^').is_some(), Vec::new());
+                let is_negated = letters.next_if_eq(&'^').is_some();
+                let mut ranges = Vec::new();
                 while ranges.is_empty() || letters.next_if_eq(&']').is_none() {
                     let first = in_class(&mut letters)?;
                     let last = if letters.next_if_eq(&'-').is_some() {

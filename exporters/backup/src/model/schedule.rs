@@ -81,9 +81,11 @@ impl Schedule {
     /// [`ScheduleError`].
     pub fn of_kopia(line: &str, zone: &TimeZone) -> Result<Option<Schedule>, ScheduleError> {
         let text = line.split('#').next().unwrap_or_default().trim();
-        (!text.is_empty())
-            .then(|| Schedule::read(text, zone, Dialect::Cronexpr))
-            .transpose()
+        // kopia allows a line that is only a comment.
+        if text.is_empty() {
+            return Ok(None);
+        }
+        Schedule::read(text, zone, Dialect::Cronexpr).map(Some)
     }
 
     /// One schedule of several: the next run is the earliest of theirs. [`Schedule::Unscheduled`]
@@ -171,7 +173,8 @@ fn without_zone<'a>(
     text: &'a str,
     default: &TimeZone,
 ) -> Result<(&'a str, TimeZone), ScheduleError> {
-    let (mut text, mut zone) = (text.trim(), default.clone());
+    let mut text = text.trim();
+    let mut zone = default.clone();
     while let Some((name, rest)) = ["CRON_TZ=", "TZ="]
         .iter()
         .find_map(|prefix| text.strip_prefix(prefix)?.split_once(char::is_whitespace))

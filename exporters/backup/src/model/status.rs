@@ -87,7 +87,12 @@ impl Status {
         let last_good = good.last().copied();
         let base = last_good.map_or(expected.since, Backup::data_time);
         let is_restorable = |backup: &&&Backup| backup.outcome != super::Outcome::Failed;
-        let restorable = (!item.is_excerpt).then(|| backups.iter().filter(is_restorable));
+        // An excerpt tells neither how many there are, nor which is the oldest.
+        let restorable = if item.is_excerpt {
+            None
+        } else {
+            Some(backups.iter().filter(is_restorable))
+        };
         let status = Status {
             deadline: deadline(&good, expected),
             interval: expected.schedule.interval(base).unwrap_or_default(),
@@ -114,7 +119,10 @@ impl Status {
     /// The newest backup, if it is not good.
     #[must_use]
     pub fn last_bad(&self) -> Option<&Backup> {
-        self.last.as_ref().filter(|_| self.last != self.last_good)
+        if self.last == self.last_good {
+            return None;
+        }
+        self.last.as_ref()
     }
 
     /// Whether the newest backup has less than half of what is usual.
@@ -177,12 +185,14 @@ impl Usual {
             // The first one after a change on purpose is what is usual now.
             compared = &good[good.len().saturating_sub(1)..];
         }
-        let (Usual { size, files, .. }, duration) =
-            (Usual::of(compared), Usual::of(before).duration);
+        let Usual { size, files, .. } = Usual::of(compared);
+        let duration = Usual::of(before).duration;
         // If the newest one is not good, the good ones may have been deleted since.
-        let remembered = baseline
-            .filter(|_| before.len() == good.len())
-            .unwrap_or_default();
+        let remembered = if before.len() == good.len() {
+            baseline.unwrap_or_default()
+        } else {
+            Baseline::default()
+        };
         Usual {
             size: size.or(remembered.size),
             files: files.or(remembered.files),

@@ -117,12 +117,11 @@ impl Dialect {
         } else {
             ""
         };
-        let (seconds, minutes, hours) = (
-            self.list(seconds, &MINUTES),
-            self.list(minutes, &MINUTES),
-            self.list(hours, &HOURS),
-        );
-        let (months, year) = (self.list(months, &MONTHS), self.list(year, &YEARS));
+        let seconds = self.list(seconds, &MINUTES);
+        let minutes = self.list(minutes, &MINUTES);
+        let hours = self.list(hours, &HOURS);
+        let months = self.list(months, &MONTHS);
+        let year = self.list(year, &YEARS);
         let fields = [
             seconds,
             minutes,
@@ -132,10 +131,11 @@ impl Dialect {
             format!("{both}{weekdays}"),
             year,
         ];
-        fields
-            .iter()
-            .all(|field| !field.is_empty())
-            .then(|| fields.join(" "))
+        // A field without a value never matches.
+        if fields.iter().any(String::is_empty) {
+            return None;
+        }
+        Some(fields.join(" "))
     }
 
     /// `*`, or the values of a field one by one. An entry that is no range of this field stays as
@@ -161,7 +161,8 @@ impl Dialect {
         if entries.iter().take(looked_at).any(is_star) {
             return "*".to_owned();
         }
-        let (mut values, mut others) = (BTreeSet::new(), Vec::new());
+        let mut values = BTreeSet::new();
+        let mut others = Vec::new();
         for entry in entries {
             match self.values(entry, field) {
                 Some(found) => values.extend(found),
@@ -203,8 +204,11 @@ impl Dialect {
         };
         let step: u64 = step.map_or(Some(1), |step| step.parse().ok())?;
         // In cronexpr a range that ends before its start has no values.
-        ((first <= last || self == Dialect::Cronexpr) && step > 0)
-            .then(|| (first..=last).step_by(usize::try_from(step).unwrap_or(usize::MAX)))
+        let is_range = first <= last || self == Dialect::Cronexpr;
+        if !is_range || step == 0 {
+            return None;
+        }
+        Some((first..=last).step_by(usize::try_from(step).unwrap_or(usize::MAX)))
     }
 }
 
@@ -223,8 +227,11 @@ impl Field {
             .map(|(value, _)| value)
             .or_else(|| text.parse().ok())?;
         // Sunday is 0 and 7.
-        ((self.first..=self.last).contains(&value) || (*self == WEEKDAYS && value == 7))
-            .then_some(value)
+        let is_sunday = *self == WEEKDAYS && value == 7;
+        if !is_sunday && !(self.first..=self.last).contains(&value) {
+            return None;
+        }
+        Some(value)
     }
 }
 

@@ -118,18 +118,10 @@ impl Installation {
             history.fill(item, &self.locations, claims);
             reading.notes.extend(history.notes(item.is_extra));
         }
-        // Who turns on data movement has no more snapshots, and has lost nothing.
-        let newest = || histories.iter().filter_map(|(_, history)| history.newest());
-        let are_moved = newest().any(Run::has_uploads) && !newest().any(Run::has_snapshots);
-        let snapshots = (!are_moved).then(|| SNAPSHOTS.to_owned());
-        let needed = claims
-            .iter()
-            .filter(|claim| !claim.is_scratch())
-            .map(|claim| claim.metadata.full_name());
-        reading.originals = (!claims.is_empty()).then(|| needed.chain(snapshots).collect());
-        self.locations
-            .iter()
-            .for_each(|location| location.add_to(&mut reading));
+        reading.originals = originals(claims, &histories);
+        for location in &self.locations {
+            location.add_to(&mut reading);
+        }
         (reading, volumes)
     }
 
@@ -154,7 +146,11 @@ impl Installation {
             // Without any Schedule these are all backups that there are, and somebody relies on
             // them.
             let is_extra = !self.schedules.is_empty();
-            let schedule = is_extra.then_some(model::Schedule::Unscheduled);
+            let schedule = if is_extra {
+                Some(model::Schedule::Unscheduled)
+            } else {
+                None
+            };
             let item = reading.items.entry(name.to_owned()).or_insert(Item {
                 schedule,
                 is_extra,
@@ -168,17 +164,35 @@ impl Installation {
                         .push(backup.run(outcome, volumes.remove(&index).unwrap_or_default()));
                 }
                 Stage::Running => {
-                    item.running_since = item
-                        .running_since
-                        .into_iter()
-                        .chain([backup.started()])
-                        .min()
+                    // Of several that run, the earliest may be the one that hangs.
+                    let since = item.running_since.get_or_insert(backup.started());
+                    *since = backup.started().min(*since);
                 }
                 Stage::Waiting | Stage::Deleting => {}
             }
         }
         ended
     }
+}
+
+/// What Velero must have a copy of; `None` if that is not known.
+fn originals(
+    claims: &[PersistentVolumeClaim],
+    histories: &[(&str, History<'_>)],
+) -> Option<BTreeSet<String>> {
+    // The list is also empty if the exporter may not read the claims.
+    if claims.is_empty() {
+        return None;
+    }
+    let needed = claims.iter().filter(|claim| !claim.is_scratch());
+    let mut names: BTreeSet<String> = needed.map(|claim| claim.metadata.full_name()).collect();
+    // Who turns on data movement has no more snapshots, and has lost nothing.
+    let newest = || histories.iter().filter_map(|(_, history)| history.newest());
+    let are_moved = newest().any(Run::has_uploads) && !newest().any(Run::has_snapshots);
+    if !are_moved {
+        names.insert(SNAPSHOTS.to_owned());
+    }
+    Some(names)
 }
 
 impl Schedule {
