@@ -12,9 +12,9 @@ const NUMBERS: [&str; 9] = [
     "% of ",
     "DEGRADED,",
     "<i class=\"lost\">",
-    "<i class=\"waits\">",
+    "<i class=\"works\">",
     "3 of 3 voters up",
-    "next due in",
+    "deadline in",
     "scrubbed ",
     "load 1.5",
 ];

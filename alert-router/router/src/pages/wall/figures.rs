@@ -19,10 +19,10 @@ pub(super) enum Figure {
     Scrubbed,
     /// How far the scrub or resilver in the label `function` is, 0 to 1.
     Scan,
-    /// One for each disk with data, 1 if it works.
+    /// One for each disk in use, 1 if it works.
     Disk,
-    /// The same for logs, caches and the spares that wait.
-    OtherDisk,
+    /// The same for the spares that wait.
+    Spare,
     /// One for each voter, 1 if it answers.
     Voter,
     /// The same for the other members.
@@ -70,7 +70,7 @@ impl Figure {
         Figure::Scrubbed,
         Figure::Scan,
         Figure::Disk,
-        Figure::OtherDisk,
+        Figure::Spare,
     ];
     const OF_CLUSTER: &[Figure] = &[Figure::Voter, Figure::OtherMember];
     const OF_BACKUP: &[Figure] = &[Figure::Age, Figure::Waited, Figure::ReadBack];
@@ -84,8 +84,8 @@ impl Figure {
             Figure::PoolState => of_pool("zfs_pool_state == 1"),
             Figure::Scrubbed => of_pool("time() - zfs_pool_last_scrub_completed_timestamp_seconds"),
             Figure::Scan => of_pool("zfs_scan_progress_ratio"),
-            Figure::Disk => disks("!~\"log|cache|spare\""),
-            Figure::OtherDisk => disks("=~\"log|cache|spare\""),
+            Figure::Disk => disks("!=\"spare\""),
+            Figure::Spare => disks("=\"spare\""),
             Figure::Voter => members("=\"voter\""),
             Figure::OtherMember => members("!=\"voter\""),
             Figure::Age => of_backup(age),

@@ -50,7 +50,7 @@ pub(super) fn of(tile: &Tile, groups: &[FiringGroup], band: Option<&GroupId>) ->
         if alert.is_pending && tile.state == State::Critical {
             continue;
         }
-        let name = || spaced(alert.labels.get("alertname").map_or("", String::as_str));
+        let name = || without_kind(alert.labels.get("alertname").map_or("", String::as_str));
         let words = printable(&group.map_or_else(name, clause), LONGEST);
         let reason = Reason {
             words: words + if alert.is_pending { " (pending)" } else { "" },
@@ -65,6 +65,14 @@ pub(super) fn of(tile: &Tile, groups: &[FiringGroup], band: Option<&GroupId>) ->
         reasons.push(Reason { words, path: None });
     }
     reasons
+}
+
+/// `disk filling`, of `HostDiskFilling`. The tile says what kind of thing it is.
+fn without_kind(alert: &str) -> String {
+    let words = spaced(alert);
+    let kinds = ["host ", "pi ", "node ", "zfs pool ", "zfs ", "backup "];
+    let rest = kinds.iter().find_map(|kind| words.strip_prefix(kind));
+    rest.unwrap_or(&words).to_owned()
 }
 
 /// Whether a group is about just this kind of alert, in the same place. Its alerts may have further

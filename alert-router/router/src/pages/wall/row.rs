@@ -4,7 +4,7 @@ use super::figures::Figure;
 use super::reasons::Reason;
 use super::tiles::{Details, Fact, Kind, State, Tile};
 use crate::api::prometheus::Series;
-use crate::text::printable;
+use crate::text::{first_names, printable};
 use crate::time::{span, time_of_day};
 
 /// The most disks or members that are drawn.
@@ -108,11 +108,14 @@ impl Row {
             (one.label("bay").parse::<u32>().unwrap_or(u32::MAX), disk)
         };
         self.draw(figures.series(tile, Figure::Disk), "works", place);
-        self.draw(figures.series(tile, Figure::OtherDisk), "waits", place);
+        let spares = figures.series(tile, Figure::Spare);
+        self.draw(spares, "waits", place);
         let mut words = Vec::new();
         if known(tile, Fact::NotOnline) > Some(0.0) {
             let state = figures.series(tile, Figure::PoolState).first();
             words.extend(state.map(|one| printable(one.label("state"), 12).to_uppercase()));
+            // The line of an alert may have it too.
+            words.retain(|state| self.reasons.iter().all(|one| !one.words.contains(state)));
         }
         match known(tile, Fact::Tolerated) {
             Some(0.0) if figures.number(tile, Figure::Designed) == Some(0.0) => {
@@ -121,6 +124,11 @@ impl Row {
             Some(disks) if disks < 0.0 => words.push("data unavailable".to_owned()),
             Some(disks) => words.push(can_lose(disks, "disk")),
             None => {}
+        }
+        match spares.iter().filter(|one| works(one)).count() {
+            0 => {}
+            1 => words.push("1\u{a0}spare".to_owned()),
+            count => words.push(format!("{count}\u{a0}spares")),
         }
         self.legend = words.join(", ");
         if let Some(scan) = figures.series(tile, Figure::Scan).first() {
@@ -134,6 +142,8 @@ impl Row {
 
     fn cluster(&mut self, tile: &Tile, Details { figures, .. }: &Details) {
         match known(tile, Fact::Tolerated) {
+            // Its alert says the same.
+            Some(nodes) if nodes < 1.0 && !self.reasons.is_empty() => {}
             Some(nodes) if nodes < 0.0 => self.value = "no quorum".to_owned(),
             Some(nodes) => self.value = can_lose(nodes, "node"),
             None => {}
@@ -144,7 +154,13 @@ impl Row {
         self.draw(voters, "works", name);
         self.draw(others, "waits", name);
         let up = |members: &[Series]| members.iter().filter(|one| works(one)).count();
-        if !voters.is_empty() {
+        let down = voters.iter().chain(others).filter(|one| !works(one));
+        let down: Vec<String> = down
+            .map(|one| printable(&name(one), LONGEST_NAME))
+            .collect();
+        if !down.is_empty() {
+            self.legend = format!("{} down", first_names(down.into_iter(), 2));
+        } else if !voters.is_empty() {
             self.legend = format!("{} of {} voters up", up(voters), voters.len());
         }
         if up(others) > 0 {
@@ -160,7 +176,7 @@ impl Row {
         if let Some(left) = known(tile, Fact::DueIn)
             && left >= 0.0
         {
-            self.legend = format!("next due in {}", seconds(left));
+            self.legend = format!("deadline in {}", seconds(left));
         }
         match figures.number(tile, Figure::ReadBack) {
             Some(f64::INFINITY) => self.details.push("not read back yet".to_owned()),
@@ -203,10 +219,14 @@ impl Row {
         series.truncate(MOST_MARKS);
         series.sort_by_key(|one| place(one));
         for one in series {
-            let bay = one.label("bay");
+            let text = match one.label("bay") {
+                bay if (1..=2).contains(&bay.len()) => bay,
+                _ if works(one) => "",
+                _ => "×",
+            };
             self.marks.push(Mark {
                 class: if works(one) { class } else { "lost" },
-                text: if bay.len() <= 2 { bay } else { "" }.to_owned(),
+                text: text.to_owned(),
             });
         }
     }
@@ -275,7 +295,7 @@ fn works(series: &Series) -> bool {
 
 fn can_lose(count: f64, what: &str) -> String {
     match count {
-        ..1.0 => "can lose no more".to_owned(),
+        ..1.0 => "can lose 0\u{a0}more".to_owned(),
         ..2.0 => format!("can lose 1\u{a0}{what}"),
         _ => format!("can lose {count:.0}\u{a0}{what}s"),
     }

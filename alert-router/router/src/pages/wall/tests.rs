@@ -230,7 +230,7 @@ fn a_backup_shows_its_age_its_deadline_and_when_it_was_read_back() {
         let figures = [("ReadBack", age), ("Age", "18000"), ("Waited", "0.351")];
         let figures = figures.map(|(name, value)| (name, photos.clone(), value));
         let page = with_figures(recorded(&[]), &figures);
-        for words in [words, ">5 h ago<", "value=\"35\"", "next due in 9 h"] {
+        for words in [words, ">5 h ago<", "value=\"35\"", "deadline in 9 h"] {
             assert!(page.contains(words), "{words}: {page}");
         }
     }
@@ -251,13 +251,13 @@ fn a_pool_has_the_words_of_zfs_and_a_mark_for_each_disk() {
         ("Designed", tank("job", ""), "1"),
         ("Size", tank("job", ""), "24e12"),
         ("PoolState", tank("state", "degraded"), "1"),
-        ("OtherDisk", tank("bay", "1"), "1"),
+        ("Spare", tank("bay", "1"), "1"),
         ("Disk", tank("bay", "10"), "0"),
         ("Disk", tank("bay", "2"), "1"),
     ];
     let page = with_figures(responses, &figures);
     for words in [
-        ">DEGRADED, can lose no more<",
+        ">DEGRADED, can lose 0 more, 1 spare<",
         ">61% of 22 TiB<",
         r#"<i class="works">2</i><i class="lost">10</i><i class="waits">1</i>"#,
     ] {
@@ -371,7 +371,7 @@ fn a_yellow_tile_says_why() {
         render(view([&[swap], worse].concat(), tiles(&recorded(&faults)).0))
     };
     let pool = [alert(1, Severity::Critical, "🔴 odin: pool tank SUSPENDED")];
-    let pending = "<span>pi hot (pending)</span></p>";
+    let pending = "<span>hot (pending)</span></p>";
     for (page, reasons, others) in [
         // The band says it, and nothing else does.
         (page("pi-2", &[]), "\"why\">", ""),
@@ -382,7 +382,7 @@ fn a_yellow_tile_says_why() {
         ),
         (
             page("pi-1", &pool),
-            "<span>node swap on</span>",
+            "<span>swap on</span>",
             "Also pi-2: swap is on again (zram0)<",
         ),
     ] {
