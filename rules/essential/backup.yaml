@@ -615,7 +615,7 @@ groups:
     annotations:
       action: |-
         {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item) -}}
-        See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
+        See what is known on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`. {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
         {{- else }}If the data is mounted, start the backup by hand and read its output.{{ end }}
         {{- if $labels.item }} If it has ended for good, add it to `retired` of the target.{{ end }}
       condition: backup_deadline_timestamp_seconds < time()
@@ -719,7 +719,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Compare sizes and files: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. If you deleted data on purpose, {{ if lt $value 1.0 }}set `usual-since` of the target to that day{{ else }}the alert ends after four more backups{{ end }}.'
+      action: 'Compare sizes and files on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`. If you deleted data on purpose, {{ if lt $value 1.0 }}set `usual-since` of the target to that day{{ else }}the alert ends after four more backups{{ end }}.'
       condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50
       description: '{{ if lt $value 1.0 }}Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue at its deadline.{{ else }}Much of what was in the backups before is missing in the newest one.{{ end }}'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -775,7 +775,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+        See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
         {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
         {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
       condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
@@ -798,7 +798,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.'
+      action: 'See the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.'
       condition: backup_read_back_state{state=~"denied|limit|failed"}
       description: The backups may be fine.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNotReadBack",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -910,7 +910,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See the reason and the command that helps: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.'
+      action: 'See the reason and the command that helps on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.'
       condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
       description: The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due, it counts as overdue.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -948,7 +948,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}, or `velero backup-location get`.'
+      action: 'Read the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`, or `velero backup-location get`.'
       condition: backup_store_available == 0
       description: Backups cannot be made or restored until the storage is available.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStoreUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -1362,7 +1362,7 @@ groups:
       action: |-
         {{ if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
         Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.
-        {{- else }}See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }} To do without: `coverage: {{ printf "{%s" $labels.source }}: false}` below `backup`.
+        {{- else }}See the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.{{ end }} To do without: `coverage: {{ printf "{%s" $labels.source }}: false}` below `backup`.
       condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1
       description: The backups are still watched, but nobody notices {{ $labels.source }} that are in none of them.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCoverageUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

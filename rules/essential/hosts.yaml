@@ -484,7 +484,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`.
+      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`, and mount it before each use.
       condition: host_filesystem_mounted == 0 or host_filesystem_broken
       description: Programs miss its files. While it is not mounted, their new files fill another disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

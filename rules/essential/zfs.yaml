@@ -1046,7 +1046,7 @@ groups:
         {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
         {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
-        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
+        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
       condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
       description: |-
         ZFS slows down above 90 %, and writes fail when the pool is full.
@@ -1070,7 +1070,7 @@ groups:
         {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
         {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
-        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
+        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
       condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
       description: |-
         The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".

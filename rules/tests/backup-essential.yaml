@@ -30,7 +30,7 @@ tests:
               summary: "photos: no good backup for 33 h, due every 24 h (restic)"
               over: "photos: overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data is mounted, start the backup by hand and read its output.
+                See what is known on odin: `gjallarhorn-exporter explain backup`. If the data is mounted, start the backup by hand and read its output.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
@@ -166,7 +166,7 @@ tests:
               summary: "half: last backup has only 40 % of what is usual. Is something not mounted?"
               over: "half: shrunken backup alert cleared"
               action: >-
-                Compare sizes and files: `gjallarhorn-exporter explain backup` on odin. If you deleted data on purpose, the alert ends
+                Compare sizes and files on odin: `gjallarhorn-exporter explain backup`. If you deleted data on purpose, the alert ends
                 after four more backups.
               description: "Much of what was in the backups before is missing in the newest one."
               condition: '100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50'
@@ -177,7 +177,7 @@ tests:
               summary: "size: last backup has only 10 % of what is usual. Is something not mounted?"
               over: "size: shrunken backup alert cleared"
               action: >-
-                Compare sizes and files: `gjallarhorn-exporter explain backup` on odin. If you deleted data on purpose, the alert ends
+                Compare sizes and files on odin: `gjallarhorn-exporter explain backup`. If you deleted data on purpose, the alert ends
                 after four more backups.
               description: "Much of what was in the backups before is missing in the newest one."
               condition: '100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50'
@@ -201,7 +201,7 @@ tests:
               evidence: "fault 7200 7200 BackupUnreadable/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
               summary: "photos: cannot see its backups (denied). Run gjallarhorn-exporter explain backup on odin"
               over: "photos: unreadable backups alert cleared"
-              action: "See the reason and the command that helps: `gjallarhorn-exporter explain backup` on odin."
+              action: "See the reason and the command that helps on odin: `gjallarhorn-exporter explain backup`."
               description: >-
                 The exporter cannot read where the backups of photos are. They may be fine. If this lasts until the next one is due, it
                 counts as overdue.
@@ -212,7 +212,7 @@ tests:
               evidence: "fault 7200 7200 BackupUnreadable/warning/gjallarhorn-exporter/odin/typo\ninterval 900"
               summary: "typo: cannot see its backups (absent). Run gjallarhorn-exporter explain backup on odin"
               over: "typo: unreadable backups alert cleared"
-              action: "See the reason and the command that helps: `gjallarhorn-exporter explain backup` on odin."
+              action: "See the reason and the command that helps on odin: `gjallarhorn-exporter explain backup`."
               description: >-
                 The exporter cannot read where the backups of typo are. They may be fine. If this lasts until the next one is due, it
                 counts as overdue.
@@ -234,7 +234,7 @@ tests:
               evidence: "fault 7200 7200 BackupStoreUnavailable/warning/gjallarhorn-exporter/odin/cluster/nas\ninterval 900"
               summary: "cluster: Velero cannot use its storage nas, the next backup will fail. Is the server up?"
               over: "cluster: nas, unavailable storage alert cleared"
-              action: "Read the reason: `gjallarhorn-exporter explain backup` on odin, or `velero backup-location get`."
+              action: "Read the reason on odin: `gjallarhorn-exporter explain backup`, or `velero backup-location get`."
               description: "Backups cannot be made or restored until the storage is available."
               condition: 'backup_store_available == 0'
               runbook_url: /runbooks/BackupStoreUnavailable

@@ -22,7 +22,7 @@ tests:
               summary: "tank: no good backup of hourly for 3 h, due every 60 min"
               over: "tank: hourly, overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data is mounted, start the backup by hand and read its output.
+                See what is known on odin: `gjallarhorn-exporter explain backup`. If the data is mounted, start the backup by hand and read its output.
                 If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               condition: 'backup_deadline_timestamp_seconds < time()'
@@ -36,7 +36,7 @@ tests:
               summary: "tank: no good backup of hourly for 4 days, due every 60 min"
               over: "tank: hourly, overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data is mounted, start the backup by hand and read its output.
+                See what is known on odin: `gjallarhorn-exporter explain backup`. If the data is mounted, start the backup by hand and read its output.
                 If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               condition: 'backup_deadline_timestamp_seconds < time()'
@@ -47,7 +47,7 @@ tests:
               summary: "tank: no good backup of offsite for 4 days, due every 3 days"
               over: "tank: offsite, overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data is mounted, start the backup by hand and read its output.
+                See what is known on odin: `gjallarhorn-exporter explain backup`. If the data is mounted, start the backup by hand and read its output.
                 If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               condition: 'backup_deadline_timestamp_seconds < time()'

@@ -140,7 +140,7 @@ tests:
               summary: "pg-dump: last backup has under 1 % of what is usual. Is something not mounted?"
               over: "pg-dump: shrunken backup alert cleared"
               action: >-
-                Compare sizes and files: `gjallarhorn-exporter explain backup` on odin. If you deleted data on purpose, set `usual-since`
+                Compare sizes and files on odin: `gjallarhorn-exporter explain backup`. If you deleted data on purpose, set `usual-since`
                 of the target to that day.
               description: >-
                 Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue at its
@@ -156,7 +156,7 @@ tests:
               summary: "pg-dump: no good backup for 74 min (restic)"
               over: "pg-dump: overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data was deleted on purpose, set `usual-since` of
+                See what is known on odin: `gjallarhorn-exporter explain backup`. If the data was deleted on purpose, set `usual-since` of
                 the target to that day.
               description: >-
                 If the data is lost now, everything since the last good backup is lost with it. Newer backups were made, but hold almost

@@ -182,7 +182,7 @@ tests:
               summary: "odin: cannot list datasets (timeout), so missing backups go unnoticed"
               over: "odin: datasets, unreadable list alert cleared"
               action: >-
-                See the reason: `gjallarhorn-exporter explain backup` on odin. To do without: `coverage: {datasets: false}` below
+                See the reason on odin: `gjallarhorn-exporter explain backup`. To do without: `coverage: {datasets: false}` below
                 `backup`.
               description: >-
                 The backups are still watched, but nobody notices datasets that are in none of them.

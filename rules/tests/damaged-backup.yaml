@@ -19,7 +19,7 @@ tests:
               subjects: ""
               summary: "photos: 1 snapshot cannot be read, the disk may be failing. Run restic check"
               over: "photos: damaged repository alert cleared"
-              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Confirm it before you change anything: `restic check --read-data`."
+              action: "See what is damaged on odin: `gjallarhorn-exporter explain backup`. Confirm it before you change anything: `restic check --read-data`."
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged
@@ -42,7 +42,7 @@ tests:
               subjects: ""
               summary: "photos: repository is DAMAGED, some files cannot be restored. Run restic check"
               over: "photos: damaged repository alert cleared"
-              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Confirm it before you change anything: `restic check --read-data`."
+              action: "See what is damaged on odin: `gjallarhorn-exporter explain backup`. Confirm it before you change anything: `restic check --read-data`."
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged
@@ -88,7 +88,7 @@ tests:
               subjects: "home/photos media/db"
               summary: "cluster: backup of home/photos and more is DAMAGED, it may not restore"
               over: "cluster: damaged repository alert cleared"
-              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Confirm it with a restore before you change anything. Claims: home/photos media/db"
+              action: "See what is damaged on odin: `gjallarhorn-exporter explain backup`. Confirm it with a restore before you change anything. Claims: home/photos media/db"
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged
@@ -112,7 +112,7 @@ tests:
               evidence: "fault 266400 266400 BackupNotReadBack/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
               summary: "photos: not read back for days, so damage goes unnoticed. Run gjallarhorn-exporter explain backup"
               over: "photos: read-back alert cleared"
-              action: "See the reason: `gjallarhorn-exporter explain backup` on odin."
+              action: "See the reason on odin: `gjallarhorn-exporter explain backup`."
               description: "The backups may be fine."
               condition: 'backup_read_back_state{state=~"denied|limit|failed"}'
               runbook_url: /runbooks/BackupNotReadBack

@@ -27,8 +27,7 @@ tests:
               summary: "pi-2: /var/openebs is not mounted. Check its disk and cable"
               over: "pi-2: /var/openebs, missing disk alert cleared"
               action: >-
-                Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in
-                `/etc/fstab`.
+                Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`, and mount it before each use.
               description: Programs miss its files. While it is not mounted, their new files fill another disk.
               condition: host_filesystem_mounted == 0 or host_filesystem_broken
               runbook_url: /runbooks/HostDiskMissing

@@ -160,7 +160,7 @@ tests:
               summary: "nas: no good backup of job-x7k2p:/data for 74 min (restic)"
               over: "nas: job-x7k2p:/data, overdue backup alert cleared"
               action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. If the data is mounted, start the backup by hand and read its output. If it
+                See what is known on odin: `gjallarhorn-exporter explain backup`. If the data is mounted, start the backup by hand and read its output. If it
                 has ended for good, add it to `retired` of the target.
               description: >-
                 If the data is lost now, everything since the last good backup is lost with it. If restic does run: a new host name in

@@ -116,7 +116,7 @@ tests:
               summary: "odin: pool tank is 90 % full. Free space"
               over: "odin: pool tank, 90 % full alert cleared"
               action: >-
-                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
+                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
                 See what deleting all up to NAME would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them.
               description: "ZFS slows down above 90 %, and writes fail when the pool is full."
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90'
@@ -147,7 +147,7 @@ tests:
               summary: "odin: pool tank is 96 % full, writes will soon fail. Free space"
               over: "odin: pool tank, almost full alert cleared"
               action: >-
-                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
+                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
                 See what deleting all up to NAME would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
@@ -203,7 +203,7 @@ tests:
               summary: "odin: pool small is 100 % full, writes fail. Free space"
               over: "odin: pool small, almost full alert cleared"
               action: >-
-                Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot small`. Keep the last one that a replica has.
+                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot small`. Keep the last one that a replica has.
                 See what deleting all up to NAME would free: `zfs destroy -nv small@%NAME`. Without the `n`, it deletes them.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".

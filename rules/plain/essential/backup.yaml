@@ -15,7 +15,7 @@ groups:
     annotations:
       action: |-
         {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item) -}}
-        See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
+        See what is known on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`. {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
         {{- else }}If the data is mounted, start the backup by hand and read its output.{{ end }}
         {{- if $labels.item }} If it has ended for good, add it to `retired` of the target.{{ end }}
       description: |-
@@ -130,7 +130,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Compare sizes and files: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. If you deleted data on purpose, {{ if lt $value 1.0 }}set `usual-since` of the target to that day{{ else }}the alert ends after four more backups{{ end }}.'
+      action: 'Compare sizes and files on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`. If you deleted data on purpose, {{ if lt $value 1.0 }}set `usual-since` of the target to that day{{ else }}the alert ends after four more backups{{ end }}.'
       description: '{{ if lt $value 1.0 }}Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue at its deadline.{{ else }}Much of what was in the backups before is missing in the newest one.{{ end }}'
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}shrunken backup alert cleared'
       runbook_url: /runbooks/BackupShrunk
@@ -175,7 +175,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+        See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
         {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
         {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
       description: Where some files are damaged, others may be. New backups can depend on them too.
@@ -195,7 +195,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.'
+      action: 'See the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.'
       description: The backups may be fine.
       over: '{{ $labels.target }}: read-back alert cleared'
       runbook_url: /runbooks/BackupNotReadBack
@@ -321,7 +321,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See the reason and the command that helps: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.'
+      action: 'See the reason and the command that helps on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.'
       description: The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due, it counts as overdue.
       over: '{{ $labels.target }}: unreadable backups alert cleared'
       runbook_url: /runbooks/BackupUnreadable
@@ -357,7 +357,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Read the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}, or `velero backup-location get`.'
+      action: 'Read the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`, or `velero backup-location get`.'
       description: Backups cannot be made or restored until the storage is available.
       over: '{{ $labels.target }}: {{ $labels.store }}, unavailable storage alert cleared'
       runbook_url: /runbooks/BackupStoreUnavailable
@@ -457,7 +457,7 @@ groups:
       action: |-
         {{ if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
         Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.
-        {{- else }}See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }} To do without: `coverage: {{ printf "{%s" $labels.source }}: false}` below `backup`.
+        {{- else }}See the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.{{ end }} To do without: `coverage: {{ printf "{%s" $labels.source }}: false}` below `backup`.
       description: The backups are still watched, but nobody notices {{ $labels.source }} that are in none of them.
       over: '{{ stripPort $labels.instance }}: {{ $labels.source }}, unreadable list alert cleared'
       runbook_url: /runbooks/BackupCoverageUnknown

@@ -103,7 +103,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`.
+      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`, and mount it before each use.
       description: Programs miss its files. While it is not mounted, their new files fill another disk.
       over: '{{ stripPort $labels.instance }}: {{ $labels.mountpoint }}, missing disk alert cleared'
       runbook_url: /runbooks/HostDiskMissing

@@ -125,7 +125,7 @@ groups:
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}overdue backup alert cleared
           action: >-
             ${too_small}
-            See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+            See what is known on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
             {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
             {{- else }}If the data is mounted, start the backup by hand and read its output.{{ end }}
             {{- if $labels.item }} If it has ended for good, add it to `retired` of the target.{{ end }}
@@ -276,7 +276,7 @@ groups:
           over: >-
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}shrunken backup alert cleared
           action: >-
-            Compare sizes and files: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. If you deleted data on
+            Compare sizes and files on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`. If you deleted data on
             purpose, {{ if lt $value 1.0 }}set `usual-since` of the target to that day{{ else }}the alert ends after four more backups{{ end }}.
           description: >-
             {{ if lt $value 1.0 }}Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue
@@ -355,7 +355,7 @@ groups:
           over: >-
             {{ $labels.target }}: damaged repository alert cleared
           action: >-
-            See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+            See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
             {{- with ${damaged_claims} }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
             {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
           description: >-
@@ -382,7 +382,7 @@ groups:
           over: >-
             {{ $labels.target }}: read-back alert cleared
           action: >-
-            See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+            See the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
           description: >-
             The backups may be fine.
           runbook_url: /runbooks/BackupNotReadBack
@@ -548,7 +548,7 @@ groups:
           over: >-
             {{ $labels.target }}: unreadable backups alert cleared
           action: >-
-            See the reason and the command that helps: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+            See the reason and the command that helps on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
           description: >-
             The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due,
             it counts as overdue.
@@ -602,7 +602,7 @@ groups:
           over: >-
             {{ $labels.target }}: {{ $labels.store }}, unavailable storage alert cleared
           action: >-
-            Read the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}, or `velero backup-location get`.
+            Read the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`, or `velero backup-location get`.
           description: >-
             Backups cannot be made or restored until the storage is available.
           runbook_url: /runbooks/BackupStoreUnavailable
@@ -790,7 +790,7 @@ groups:
           action: >-
             {{ if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
             Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.
-            {{- else }}See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }} To do without:
+            {{- else }}See the reason on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.{{ end }} To do without:
             `coverage: {{ printf "{%s" $labels.source }}: false}` below `backup`.
           description: >-
             The backups are still watched, but nobody notices {{ $labels.source }} that are in none of them.

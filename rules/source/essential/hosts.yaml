@@ -217,7 +217,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.mountpoint }}, missing disk alert cleared
           action: >-
-            Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`.
+            Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away on purpose, add `noauto` to its options in `/etc/fstab`, and mount it before each use.
           description: Programs miss its files. While it is not mounted, their new files fill another disk.
           runbook_url: /runbooks/HostDiskMissing
 

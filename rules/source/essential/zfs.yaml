@@ -136,7 +136,7 @@ groups:
         {{ $set := $labels.pool }}{{ $holder := "" }}{{ with ${holders} }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
         {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation ${pool}`
-        {{- else }}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`.
+        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`.
         Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without
         the `n`, it deletes them{{ end }}.
       held_by: >-
