@@ -32,7 +32,7 @@ rows:
         by: [instance]
         known: "host_memory_size_bytes{@}"
         ask:
-          - {expr: "@cpu(user|system; 10m)"}
+          - {expr: "@cpu(user|system; 10m) and on (instance) host_cpus"}
           - {expr: "@load"}
           - {expr: "@memory_used"}
           - {expr: "max by (instance) (host_memory_size_bytes{@})"}

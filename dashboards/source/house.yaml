@@ -10,7 +10,7 @@ rows:
   - panels:
       - kind: stat
         title: The house
-        size: [5, 4]
+        size: [5, 5]
         about: >-
           The most severe alert that fires. Gjallarhorn's alert Watchdog fires all the time; without it, alerts do not work. "All is well"
           also needs the rules of 0.3.0 or later, and data from every target of Prometheus.
@@ -35,7 +35,7 @@ rows:
         about: >-
           The most severe first, silenced ones too. Scroll for more than three. "no data" is an alert whose fault can be neither seen nor
           ruled out now. "pending" has not lasted long enough.
-        size: [19, 4]
+        size: [19, 5]
         no_header: true
         ask: [{expr: "@alerts(0 * group(@proven) unless on () @gaps(.*))"}]
         columns:
@@ -55,13 +55,14 @@ rows:
         rows: "@responds"
         ask:
           - expr: >-
-              10 + (max by (instance) (@responds) == 0)
-              or 9 * @at_fault(HostDiskFull)
-              or 8 * @at_fault(HostDiskMissing) and on (instance) host_filesystem_broken
-              or 7 * @at_fault(HostDiskMissing)
-              or 6 * @at_fault(HostDiskReadOnly)
-              or 5 * @at_fault(HostDiskFilling|HostInodesLow)
-              or 4 * @at_fault(HostMemoryLow|HostOutOfMemory)
+              11 + (max by (instance) (@responds) == 0)
+              or 10 * @at_fault(HostDiskFull)
+              or 9 * @at_fault(HostDiskMissing) and on (instance) host_filesystem_broken
+              or 8 * @at_fault(HostDiskMissing)
+              or 7 * @at_fault(HostDiskReadOnly)
+              or 6 * @at_fault(HostDiskFilling|HostInodesLow)
+              or 5 * @at_fault(HostMemoryLow|HostOutOfMemory)
+              or 4 * @at_fault(PiUnderVoltage)
               or 3 * @at_fault(HostTooHot|PiTooHot)
               or 2 + (min by (instance) (@responds) == 0)
               or 0 * group by (instance) (@scrapes) and on () @proven unless on (instance) @unread(host)
@@ -80,8 +81,8 @@ rows:
           - of: A
             as: State
             words:
-              {0: up green, 1: responds grey, 2: partly up orange, 3: too hot orange, 4: RAM low orange, 5: disk low orange,
-               6: read-only orange, 7: not mounted orange, 8: I/O errors orange, 9: disk full red, 10: no answer red}
+              {0: up green, 1: responds grey, 2: partly up orange, 3: too hot orange, 4: weak power supply orange, 5: RAM low orange,
+               6: disk low orange, 7: read-only orange, 8: not mounted orange, 9: I/O errors orange, 10: disk full red, 11: no answer red}
           - {of: instance, as: Host}
           - {of: D, as: CPU, bar: true}
           - {of: C, as: RAM used, bar: true}
@@ -93,7 +94,7 @@ rows:
         title: Cluster and services
         about: >-
           Only what this house has. A disk fails if ZFS has lost it, if SMART says so, or if ext4 found errors on it within a day. Nodes
-          and apps are as Kubernetes sees them, "Not applied" as Flux or Argo CD does. The gateway, the internet and DNS work if one of
+          and apps are as Kubernetes sees them, "Not applied from Git" as Flux or Argo CD does. The gateway, the internet and DNS work if one of
           their targets answers. The time on battery is the estimate of the UPS.
         size: [6, 9]
         steps: [green, red 1]
@@ -143,7 +144,7 @@ rows:
                 or argocd_app_info{autosync_enabled="true",sync_status!="Synced"}
               )
               or 0 * count(flux_resource_info or gotk_resource_info or argocd_app_info)
-            legend: Not applied
+            legend: Not applied from Git
             steps: [green, orange 1]
             gaps: "@silent(flux_resource_info) or @silent(gotk_resource_info) or @silent(argocd_app_info)"
             has: "@had(flux_resource_info) or @had(gotk_resource_info) or @had(argocd_app_info)"
@@ -189,6 +190,7 @@ rows:
         columns:
           - of: A
             as: State
+            fits: 11
             words:
               {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: UNAVAIL red,
                7: FAULTED red, 8: OFFLINE red, 9: REMOVED red, 10: UNKNOWN red}

@@ -11,10 +11,15 @@ rows:
   - panels:
       - kind: stat
         title: Problems
-        about: A pool has a fault if it is not ONLINE, is not imported or does not answer. `zpool status -v` lists the damaged files.
+        about: >-
+          A pool is out of service if it is neither ONLINE nor DEGRADED, is not imported or does not answer. `zpool status -v` lists the
+          damaged files.
         steps: [green, red 1]
         ask:
-          - {expr: "sum(@pool_state(@) > bool 0)", legend: Pools with a fault, gaps: "@pool_gaps(@; zfs_pool_state)"}
+          - expr: count(@pool_state(@) > 0 != 2) or 0 * count(zfs_pool_state{@})
+            legend: Pools out of service
+            gaps: &no_state "@pool_gaps(@; zfs_pool_state)"
+          - {expr: "sum(@pool_state(@) == bool 2)", legend: Pools DEGRADED, steps: [green, orange 1], gaps: *no_state}
           - {expr: "sum(zfs_pool_damaged_leaves{@})", legend: Failed disks, gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"}
           - {expr: "sum(zfs_pool_data_errors{@})", legend: Damaged files, gaps: "@pool_gaps(@; zfs_pool_data_errors)"}
       - kind: table
@@ -50,6 +55,7 @@ rows:
         columns:
           - of: A
             as: State
+            fits: 11
             words: &states
               {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: UNAVAIL red,
                7: FAULTED red, 8: OFFLINE red, 9: REMOVED red, 10: UNKNOWN red}
@@ -111,6 +117,7 @@ rows:
         columns:
           - of: A
             as: State
+            fits: 9
             words:
               {0: ONLINE green, 1: SLOW orange, 2: DEGRADED orange, 3: OFFLINE orange, 4: FAILING red, 5: UNKNOWN red, 6: REMOVED red,
                7: UNAVAIL red, 8: FAULTED red}
@@ -136,6 +143,7 @@ rows:
         columns:
           - of: state
             as: State
+            fits: 9
             steps: [red]
             words:
               {removed: REMOVED red, faulted: FAULTED red, cant_open: UNAVAIL red, offline: OFFLINE red, closed: OFFLINE red,

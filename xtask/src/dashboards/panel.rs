@@ -162,13 +162,20 @@ fn options(panel: &Panel) -> Value {
             } else {
                 "value_and_name"
             };
+            // In a grid, the names of a dozen tiles would run out of a narrow panel.
+            let (width, height) = panel.size();
+            let (orientation, value_size) = if height > width {
+                ("horizontal", 15)
+            } else {
+                ("auto", 22)
+            };
             // Grafana shrinks the names of narrow tiles until nobody can read them.
             let sizes = if text == "value" {
                 json!({})
             } else {
-                json!({"titleSize": 13, "valueSize": 22})
+                json!({"titleSize": 13, "valueSize": value_size})
             };
-            json!({"text": sizes, "colorMode": colour, "graphMode": "none", "justifyMode": "auto", "orientation": "auto",
+            json!({"text": sizes, "colorMode": colour, "graphMode": "none", "justifyMode": "auto", "orientation": orientation,
             "reduceOptions": now, "textMode": text, "wideLayout": true})
         }
         Kind::Lines => {

@@ -42,7 +42,7 @@ fn cell(cell: Cell) -> (&'static str, Value) {
         ),
         Cell::Bar => (
             "basic",
-            json!({"type": "gauge", "mode": "basic", "valueDisplayMode": "text"}),
+            json!({"type": "gauge", "mode": "basic", "valueDisplayMode": "color"}),
         ),
     }
 }
