@@ -514,8 +514,8 @@ spec:
           severity: warning
       - alert: VolumeFull
         annotations:
-          action: 'Delete something in the app, or make the volume larger: `kubectl -n {{$labels.namespace}}
-            edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.'
+          action: 'Delete something in the app, or raise `spec.resources.requests.storage`:
+            `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`.'
           condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
             < 5
           description: A database on a full volume stops, and may not start again before
@@ -526,8 +526,9 @@ spec:
           over: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: full volume alert
             cleared'
           runbook_url: /runbooks/VolumeFull
-          summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is almost
-            full ({{printf "%.0f" $value}}% left), its app stops next. Make it larger'
+          summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is {{range
+            query (printf "vector(100 - %f)" $value)}}{{printf "%.0f" .Value}}{{end}} %
+            full, its app stops next. Make it larger'
         expr: gjallarhorn:alert:value{alertname="VolumeFull"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
@@ -588,8 +589,8 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.job}}: full MinIO alert cleared'
           runbook_url: /runbooks/MinioFull
-          summary: '{{$labels.job}}: MinIO is almost full ({{printf "%.0f" $value}}% left),
-            backups fail next. Delete old ones'
+          summary: '{{$labels.job}}: MinIO is {{range query (printf "vector(100 - %f)" $value)}}{{printf
+            "%.0f" .Value}}{{end}} % full, backups fail next. Delete old ones'
         expr: gjallarhorn:alert:value{alertname="MinioFull"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""

@@ -1132,7 +1132,7 @@ spec:
           runbook_url: /runbooks/HostDiskFull
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left on {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}}, programs fail when it is full. Delete files
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}} is {{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, only {{printf "%.1f" $value}} GiB left. Delete files before programs fail
         expr: |
           gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -1157,7 +1157,7 @@ spec:
           runbook_url: /runbooks/HostDiskFilling
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than 90% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
         expr: |
           gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=3600
         labels:
@@ -1191,7 +1191,8 @@ spec:
       - alert: HostDiskMissing
         annotations:
           action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away
-            on purpose, add `noauto` to its options in `/etc/fstab`.
+            on purpose, add `noauto` to its options in `/etc/fstab`, and mount it before
+            each use.
           condition: host_filesystem_mounted == 0 or host_filesystem_broken
           description: Programs miss its files. While it is not mounted, their new files
             fill another disk.
@@ -1454,8 +1455,8 @@ spec:
           severity: warning
       - alert: WebsiteCertExpiring
         annotations:
-          action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager,
-            `certbot renew` without.'
+          action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate
+            -A`. Without it: `certbot renew`.'
           condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
           description: Certificates are renewed weeks before their end. This one was not.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})`
@@ -1646,8 +1647,8 @@ spec:
           severity: warning
       - alert: NodeSwapOn
         annotations:
-          action: 'Get the commands that turn it off for good: `curl localhost:19134/explain/node`.
-            `swapoff -a` lasts only until the next boot.'
+          action: 'After `swapoff`, swap is back at the next boot. Get the commands that
+            turn it off for good: `curl localhost:19134/explain/node`.'
           condition: node_conformity_ok{check="swap_off"} == 0
           description: 'Kubernetes does not account for swapped memory: instead of one pod
             being killed, the whole node gets slow. MicroK8s does not refuse to run with
@@ -1899,7 +1900,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
+            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}: start its etcd, or read its log{{else}}. Run there: `microk8s start`{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
           condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
             max by (cluster) (quorum_voters) >= 3
           description: 'Just enough voters are left for a quorum.{{if not (query (printf
@@ -1974,8 +1975,8 @@ spec:
           severity: warning
       - alert: VoterDown
         annotations:
-          action: 'On that node: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}, or switch it on.
+          action: 'Switch that node on. If it is on, {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}start etcd there{{else}}run there: `microk8s start`{{end}}.
             Do not restart any other node until it is back.'
           condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster)
             (quorum_voters)
@@ -3049,8 +3050,8 @@ spec:
       - alert: BackupOverdue
         annotations:
           action: |-
-            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item)}}See what is known: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. {{if
-            $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
+            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item)}}See what is known on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`. {{if
+            $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}If the data is mounted, start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
           condition: backup_deadline_timestamp_seconds < time()
           description: |-
             {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item)}}{{$kind:=""}}{{range
@@ -3074,7 +3075,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
           condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds
             < time()
           description: This backup is in the exporter's configuration, and not one good
@@ -3141,7 +3142,7 @@ spec:
       - alert: BackupShrunk
         annotations:
           action: |-
-            Compare sizes and files: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. If you deleted data on purpose, {{if
+            Compare sizes and files on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`. If you deleted data on purpose, {{if
             lt $value 1.0}}set `usual-since` of the target to that day{{else}}the alert ends after four more backups{{end}}.
           condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes
             / backup_usual_size_bytes < 50
@@ -3206,8 +3207,8 @@ spec:
       - alert: BackupDamaged
         annotations:
           action: |-
-            See what is damaged: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{with
-            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Claims:{{range .}} {{.Labels.part}}{{end}}{{else}} Then `restic check`.{{end}}
+            See what is damaged on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`.{{with
+            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Confirm it with a restore before you change anything. Claims:{{range .}} {{.Labels.part}}{{end}}{{else}} Confirm it before you change anything: `restic check --read-data`.{{end}}
           condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
           description: Where some files are damaged, others may be. New backups can depend
             on them too.
@@ -3229,8 +3230,7 @@ spec:
           severity: warning
       - alert: BackupNotReadBack
         annotations:
-          action: 'See the reason: `curl localhost:19134/explain/backup` on {{stripPort
-            $labels.instance}}.'
+          action: 'See the reason on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`.'
           condition: backup_read_back_state{state=~"denied|limit|failed"}
           description: The backups may be fine.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNotReadBack",alert_id=%q})`
@@ -3361,8 +3361,8 @@ spec:
           severity: warning
       - alert: BackupUnreadable
         annotations:
-          action: 'See the reason and the command that helps: `curl localhost:19134/explain/backup`
-            on {{stripPort $labels.instance}}.'
+          action: 'See the reason and the command that helps on {{stripPort $labels.instance}}:
+            `curl localhost:19134/explain/backup`.'
           condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
           description: The exporter cannot read where the backups of {{$labels.target}}
             are. They may be fine. If this lasts until the next one is due, it counts as
@@ -3405,8 +3405,8 @@ spec:
           severity: warning
       - alert: BackupStoreUnavailable
         annotations:
-          action: 'Read the reason: `curl localhost:19134/explain/backup` on {{stripPort
-            $labels.instance}}, or `velero backup-location get`.'
+          action: 'Read the reason on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`,
+            or `velero backup-location get`.'
           condition: backup_store_available == 0
           description: Backups cannot be made or restored until the storage is available.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStoreUnavailable",alert_id=%q})`
@@ -3426,7 +3426,7 @@ spec:
         annotations:
           action: 'Include it again in its backup{{with $labels.target}} (target {{.}}){{end}}.
             If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
-            or `zfs set gjallarhorn:backup=none DATASET`.'
+            or `sudo zfs set gjallarhorn:backup=none DATASET`.'
           condition: backup_data_state{state="dropped"} == 1
           description: It had a copy, and the newest backups lack it. Its last copy is lost
             when the older backups expire.
@@ -3448,7 +3448,8 @@ spec:
       - alert: BackupMissing
         annotations:
           action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate
-            pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
+            pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none
+            DATASET`.'
           condition: backup_data_state{state="none"} == 1
           description: This data is lost if its disk or pool fails. Snapshots on the same
             pool are no backup, and Velero skips hostPath volumes, the default storage of
@@ -3533,7 +3534,7 @@ spec:
         annotations:
           action: |-
             {{if
-            and (eq $labels.source "claims") (eq $labels.state "denied")}}Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.{{else}}See the reason: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}} To do without: `coverage: {{printf "{%s" $labels.source}}: false}` below `backup`.
+            and (eq $labels.source "claims") (eq $labels.state "denied")}}Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.{{else}}See the reason on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`.{{end}} To do without: `coverage: {{printf "{%s" $labels.source}}: false}` below `backup`.
           condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"}
             == 1
           description: The backups are still watched, but nobody notices {{$labels.source}}
@@ -3557,7 +3558,7 @@ spec:
         annotations:
           action: |-
             See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if
-            $labels.persistentvolumeclaim}}Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
+            $labels.persistentvolumeclaim}}Raise `spec.resources.requests.storage` of the volume: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
           condition: 100 * zfs_dataset_quota_used_ratio >= 90
           description: |-
             When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.{{range
@@ -3904,8 +3905,8 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolUnavailable",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, UNAVAILABLE alert
-            cleared'
+          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, unavailable pool
+            alert cleared'
           runbook_url: /runbooks/ZfsPoolUnavailable
           summary: |-
             {{stripPort $labels.instance}}: pool {{$labels.pool}} cannot be opened, its data is unavailable{{range
@@ -3985,8 +3986,8 @@ spec:
             $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_vdev_redundancy_remaining <= 0
           description: |-
-            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}One vdev of {{$labels.pool}} has no redundancy left. If another of its disks fails, the whole pool is lost.{{range
-            $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}If one more disk of the same vdev fails, all data on {{$labels.pool}} is lost.{{range
+            $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}}{{$new:=or $at (match "wait|check" .Labels.step)}} {{if $new}}{{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}}{{else}}The {{if gt (len $repairs) 1}}most urgent {{end}}disk{{end}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}{{if $new}}, guid {{.Labels.guid}}{{end}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4011,8 +4012,8 @@ spec:
             $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_pool_state{state="degraded"} == 1
           description: |-
-            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} still serves all its data, but with fewer sound disks than it was built with.{{if
-            query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} {{if
+            query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{else}}is DEGRADED, but still serves all its data.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}}{{$new:=or $at (match "wait|check" .Labels.step)}} {{if $new}}{{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}}{{else}}The {{if gt (len $repairs) 1}}most urgent {{end}}disk{{end}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}{{if $new}}, guid {{.Labels.guid}}{{end}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4083,7 +4084,7 @@ spec:
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4129,7 +4130,7 @@ spec:
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4154,7 +4155,7 @@ spec:
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -4218,7 +4219,7 @@ spec:
         annotations:
           action: |-
             {{$set:=$labels.pool}}{{$holder:=""}}{{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. See what all up to one would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{end}}.
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
           description: |-
             ZFS slows down above 90 %, and writes fail when the pool is full.{{range
@@ -4231,7 +4232,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolCapacity
           summary: |-
             {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted>=900
         labels:
@@ -4242,7 +4243,7 @@ spec:
         annotations:
           action: |-
             {{$set:=$labels.pool}}{{$holder:=""}}{{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Deleted files free space only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. See what all up to one would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them. Keep the last one that a replica has{{end}}.
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
           description: |-
             The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".{{range
@@ -4255,7 +4256,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolFull
           summary: |-
             {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if
-            eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
+            eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolFull"}and gjallarhorn:alert:lasted>=300
         labels:
