@@ -39,7 +39,7 @@ tests:
               summary: "odin: pool tank lost a disk (bay 3, serial …K7PZ), can lose 1 more. Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
-              description: "tank is DEGRADED, but still serves all its data. The disk is gone (WDC WD40EFRX, 4 TB, serial WD-WCC7K0AK7PZ)."
+              description: "tank is DEGRADED, but still serves all its data. The disk is gone (WDC WD40EFRX, 4 TB)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsPoolDegraded
@@ -52,7 +52,7 @@ tests:
               summary: "odin: pool tank lost 2 disks, can lose 0 more. Replace bay 3, serial …K7PZ first"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
-              description: "tank is DEGRADED, but still serves all its data. The most urgent disk is gone (WDC WD40EFRX, 4 TB, serial WD-WCC7K0AK7PZ). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
+              description: "tank is DEGRADED, but still serves all its data. The most urgent disk is gone (WDC WD40EFRX, 4 TB). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsRedundancyExhausted
@@ -65,7 +65,7 @@ tests:
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 3, serial …K7PZ now"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
-              description: "If one more disk of the same vdev fails, all data on tank is lost. The most urgent disk is gone (WDC WD40EFRX, 4 TB, serial WD-WCC7K0AK7PZ). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
+              description: "If one more disk of the same vdev fails, all data on tank is lost. The most urgent disk is gone (WDC WD40EFRX, 4 TB). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsPoolDegraded
@@ -78,7 +78,7 @@ tests:
               summary: "odin: pool tank lost a disk (bay 5, serial …9XQ2), can lose 1 more. Bring it online"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Run `zpool online tank 4410963287752019356`. If the disk (bay 5, serial …9XQ2) is broken: `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk."
-              description: "tank is DEGRADED, but still serves all its data. The disk is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2)."
+              description: "tank is DEGRADED, but still serves all its data. The disk is offline."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
 
@@ -151,7 +151,7 @@ tests:
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 5, serial …9XQ2 now"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
-              description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted (WDC WD40EFRX, serial WD-WCC7K0A9XQ2)."
+              description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsRedundancyExhausted
@@ -164,7 +164,7 @@ tests:
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 5, serial …9XQ2 now"
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
-              description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted (WDC WD40EFRX, serial WD-WCC7K0A9XQ2)."
+              description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsPoolDegraded
@@ -177,7 +177,7 @@ tests:
               summary: "odin: pool tank lost 2 disks, can lose 0 more. Replace bay 5, serial …9XQ2 first"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
-              description: "tank is DEGRADED, but still serves all its data. The most urgent disk is faulted (WDC WD40EFRX, serial WD-WCC7K0A9XQ2). Next: bay 3, serial …K7PZ is gone, a spare has its data (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
+              description: "tank is DEGRADED, but still serves all its data. The most urgent disk is faulted. Next: bay 3, serial …K7PZ is gone, a spare has its data (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
 
@@ -269,7 +269,7 @@ tests:
               summary: "odin: pool tank has a disk with 35 errors (bay 3, serial …K7PZ), can lose 1 more. Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 9184716305528843071`."
-              description: "tank is DEGRADED, but still serves all its data. The disk is degraded (WDC WD40EFRX, serial WD-WCC7K0AK7PZ)."
+              description: "tank is DEGRADED, but still serves all its data. The disk is degraded."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsDeviceErrors

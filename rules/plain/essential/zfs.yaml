@@ -128,9 +128,10 @@ groups:
         {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
         If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.
-        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }}
+        {{- if $new }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
-        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}{{ if $new }}, guid {{ .Labels.guid }}{{ end }}).{{ end }}{{ end }}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}{{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }} ({{ with $disk.Labels.model }}{{ . }}, {{ end }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B){{ end }}{{ end }}.{{ end }}{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared'
       runbook_url: /runbooks/ZfsRedundancyExhausted
       subjects: |-
@@ -186,9 +187,10 @@ groups:
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
         {{ $labels.pool }} {{ if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p) }}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.
         {{- else }}is DEGRADED, but still serves all its data.{{ end }}
-        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }}
+        {{- if $new }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
-        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}{{ if $new }}, guid {{ .Labels.guid }}{{ end }}).{{ end }}{{ end }}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}{{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }} ({{ with $disk.Labels.model }}{{ . }}, {{ end }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B){{ end }}{{ end }}.{{ end }}{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared'
       runbook_url: /runbooks/ZfsPoolDegraded
       subjects: |-

@@ -90,16 +90,19 @@ groups:
       failed: >-
         ${here}
         {{ range $at, $disk := query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q} and on (vdev) (zfs_vdev_damaged{%s} == 1 or zfs_vdev_state{%s,state="degraded"} == 1)` $p $below $p $p) | sortByLabel "guid" }}{{ if $at }} {{ end }}{{ .Labels.guid }}{{ end }}
+      size: query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)
+      bytes: '{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B'
       # What else is known of the disk that is the dot.
       facts: >-
         {{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
+        {{ range ${size} }}${bytes}, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}
       # The action names the first disk and has its guid, unless it is about no single disk.
       repair_list: >-
         {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }}
         {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is
-        {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} (${facts}{{ if $new }}, guid {{ .Labels.guid }}{{ end }}).{{ end }}{{ end }}
+        {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }}
+        {{- if $new }} (${facts}, guid {{ .Labels.guid }}){{ else }}{{ range ${size} }} ({{ with $disk.Labels.model }}{{ . }}, {{ end }}${bytes}){{ end }}{{ end }}.{{ end }}{{ end }}
       # The disks of a pool that is out of service. The kernel may still call them online.
       lost_list: >-
         {{- "" }}${here}
