@@ -124,7 +124,7 @@ impl Host {
 
     /// The machine is cured now. One message for each of `faults` has rung before, and has the mark
     /// `end` afterwards. Nothing else has rung, and nothing has ended earlier.
-    fn is_cured(mut self, faults: &[&str], end: char) -> Result<()> {
+    fn ends_with(mut self, faults: &[&str], end: char) -> Result<()> {
         self.recording.begin_step();
         self.stays(AFTERWARDS)?;
         self.judge(faults, end)

@@ -196,7 +196,7 @@ fn dates_of_odin(days: i64, state: &str) -> Result<BTreeMap<String, i64>> {
     };
     run(machines("create"))?;
     run(machines("pool").arg(state))?;
-    let config = fs::read_to_string(house.join("odin.yml"))?
+    let config = gjallarhorn_suite::tree::read(&house.join("odin.yml"))?
         .replace("@STATE@", &folder.path().to_string_lossy());
     fs::write(folder.path().join("odin.yml"), config)?;
     let page = run(Program::new("exporter", program("gjallarhorn-exporter")?)

@@ -1,4 +1,5 @@
-//! The pages that exporters have served, and the messages that the shipped rules and the router make of them.
+//! The pages that exporters have served, and the messages that the shipped rules and the router
+//! make of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;

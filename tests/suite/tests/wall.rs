@@ -1,7 +1,5 @@
 //! The wall in Chromium: nothing overlaps or is cut off, and the house is in sight.
 
-#![expect(clippy::disallowed_methods, reason = "the test's own files")]
-
 use std::fmt::Write as _;
 use std::time::Duration;
 

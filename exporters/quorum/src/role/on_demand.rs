@@ -75,8 +75,8 @@ impl OnDemandPolls {
         self.round_finished.send_replace(());
     }
 
-    /// Waits for the end of a round that has not begun yet, at most until `deadline`. It need not be
-    /// complete. Returns whether it has ended, or this host has no such poll.
+    /// Waits for the end of a round that has not begun yet, at most until `deadline`. It need not
+    /// be complete. Returns whether it has ended, or this host has no such poll.
     pub(super) async fn wait_for_next(&self, poll: &'static str, deadline: Instant) -> bool {
         let Some(nudge) = self.nudges.get(poll) else {
             return true;

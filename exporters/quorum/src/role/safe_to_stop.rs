@@ -1,7 +1,8 @@
 //! Approves the stop of a node, and never of two.
 //!
-//! Two exporters may be asked at the same moment. So each first notes its approval, where the others
-//! can read it, and only then reads theirs. At least one of the two sees the other, and steps back.
+//! Two exporters may be asked at the same moment. So each first notes its approval, where the
+//! others can read it, and only then reads theirs. At least one of the two sees the other, and
+//! steps back.
 
 use std::time::Duration;
 
@@ -14,8 +15,8 @@ use super::{DISK_TIMEOUT, ETCD_POLL, EXPORTERS_POLL, RAFT_POLL, Shared, lock};
 use crate::readings::max_age;
 
 /// How long a request waits for the polls, as a multiple of `deadline`. If an exporter does not
-/// answer, a requested round takes four deadlines. One such round may have just begun for an earlier
-/// request, so the time must be enough for two rounds.
+/// answer, a requested round takes four deadlines. One such round may have just begun for an
+/// earlier request, so the time must be enough for two rounds.
 const DEADLINES: u32 = 9;
 /// How often the stop that goes first looks whether the others have stepped back.
 const MOST_READS: usize = 5;

@@ -30,7 +30,7 @@ fn a_target_is_taken_out_of_the_configuration() -> Result<()> {
     ] {
         let host = with_fault(fault, every, minutes)?;
         host.configure(&format!("backup: {{targets: {{{PHOTOS}}}}}"))?;
-        host.is_cured(&["dumps"], REMOVED).context(fault)?;
+        host.ends_with(&["dumps"], REMOVED).context(fault)?;
     }
     Ok(())
 }
@@ -40,5 +40,5 @@ fn a_target_is_taken_out_of_the_configuration() -> Result<()> {
 fn a_target_gets_the_interval_of_its_job() -> Result<()> {
     let host = with_fault("true", "5m", 72)?;
     host.shell("sed -i s/5m/24h/ ../exporter.yaml")?;
-    host.is_cured(&["dumps"], HEALTHY)
+    host.ends_with(&["dumps"], HEALTHY)
 }

@@ -55,7 +55,7 @@ fn noauto_ends_the_alert_about_a_disk_that_is_away() -> Result<()> {
     host.shell(&format!("echo '{USB}' >>etc/fstab"))?;
     host.stays(8)?;
     host.shell("sed -i s/nofail/nofail,noauto/ etc/fstab")?;
-    host.is_cured(&["/mnt/usb is not mounted"], REMOVED)
+    host.ends_with(&["/mnt/usb is not mounted"], REMOVED)
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn a_read_only_disk_is_unmounted_for_good() -> Result<()> {
     host.stays(12)?;
     host.mount(None)?;
     host.shell("sed -i s/nofail/nofail,noauto/ etc/fstab")?;
-    host.is_cured(&["/mnt/usb"], REMOVED)
+    host.ends_with(&["/mnt/usb"], REMOVED)
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn swap_ends_when_it_stays_off() -> Result<()> {
     host.shell("sed -i 1!d proc/swaps")?;
     host.stays(12)?;
     host.shell("mkdir -p etc/systemd/system; ln -s /dev/null etc/systemd/system/swapfile.swap")?;
-    host.is_cured(&["swap is on"], HEALTHY)
+    host.ends_with(&["swap is on"], HEALTHY)
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn the_checks_of_a_node_are_ignored() -> Result<()> {
     host.shell("sed -i s/memory// sys/fs/cgroup/cgroup.controllers")?;
     host.stays(22)?;
     host.configure("node: {ignore: [swap_off, swap_stays_off, hostname_file, hostname_node, hostname_valid, cgroup_memory]}")?;
-    host.is_cured(&["swap is on", "hostname", "memory"], REMOVED)
+    host.ends_with(&["swap is on", "hostname", "memory"], REMOVED)
 }
 
 /// Prometheus knows the host by its address, so only the machine-id tells the two cases apart.
@@ -119,7 +119,7 @@ fn a_renamed_host_is_not_another_machine() -> Result<()> {
         host.stays(40)?;
         host.rename("odrerir")?;
         if !is_another {
-            host.is_cured(&[], HEALTHY)?;
+            host.ends_with(&[], HEALTHY)?;
             continue;
         }
         host.shell(
@@ -128,7 +128,7 @@ fn a_renamed_host_is_not_another_machine() -> Result<()> {
         host.stays(26)?;
         host.rename("raspberrypi")?;
         host.shell("mv etc/own etc/machine-id")?;
-        host.is_cured(&["a machine called odrerir"], HEALTHY)?;
+        host.ends_with(&["a machine called odrerir"], HEALTHY)?;
     }
     Ok(())
 }
@@ -143,7 +143,7 @@ fn a_website_and_a_ups_are_taken_out_of_the_configuration() -> Result<()> {
     ))?;
     host.stays(24)?;
     host.configure("")?;
-    host.is_cured(&["rack", "127.0.0.1"], REMOVED)
+    host.ends_with(&["rack", "127.0.0.1"], REMOVED)
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn a_disk_with_errors_is_unmounted_for_good() -> Result<()> {
     host.shell("date +%s >sys/fs/ext4/sda1/last_error_time")?;
     host.stays(8)?;
     host.shell("sed -i /sda1/d proc/1/mountinfo; rm -r sys/fs/ext4/sda1 sys/class/block/sda1")?;
-    host.is_cured(&["sda1 has errors"], REMOVED)
+    host.ends_with(&["sda1 has errors"], REMOVED)
 }
 
 /// A test cannot fill 4 TB, so the two numbers of that disk are replaced in the page.

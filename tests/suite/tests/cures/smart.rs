@@ -63,7 +63,7 @@ fn a_dead_member_is_replaced_or_ignored() -> Result<()> {
         host.stays(22)?;
         cure(&host)?;
         host.run_timer()?;
-        host.is_cured(&["0002) is gone"], REMOVED)?;
+        host.ends_with(&["0002) is gone"], REMOVED)?;
     }
     Ok(())
 }
@@ -87,7 +87,7 @@ fn a_failing_member_is_changed_in_either_order() -> Result<()> {
         host.stays(10)?;
         second(&host)?;
         host.run_timer()?;
-        host.is_cured(&["0002)"], REMOVED)?;
+        host.ends_with(&["0002)"], REMOVED)?;
     }
     Ok(())
 }

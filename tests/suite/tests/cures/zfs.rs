@@ -22,7 +22,7 @@ fn after_a_boot_without(files: &str) -> Result<Host> {
 fn a_missing_pool_is_forgotten() -> Result<()> {
     let host = after_a_boot_without("proc/spl/kstat/zfs/tank dev/zfs/tank.pool_stats")?;
     host.configure("zfs: {forget: [tank]}")?;
-    host.is_cured(&["pool tank"], REMOVED)
+    host.ends_with(&["pool tank"], REMOVED)
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn a_missing_pool_is_forgotten() -> Result<()> {
 fn zfs_is_removed_from_the_host() -> Result<()> {
     let host = after_a_boot_without("proc/spl dev/zfs sys/module/zfs")?;
     host.shell("sed -i /zfs/d ../state/roles.yaml")?;
-    host.is_cured(&["ZFS"], REMOVED)
+    host.ends_with(&["ZFS"], REMOVED)
 }
 
 #[test]
@@ -43,5 +43,5 @@ fn a_degraded_pool_is_exported() -> Result<()> {
     // The exporter waits a minute, in case the pool is imported again.
     host.stays(1)?;
     (0..2).try_for_each(|_| host.shell("sleep 31"))?;
-    host.is_cured(&["pool tank"], REMOVED)
+    host.ends_with(&["pool tank"], REMOVED)
 }

@@ -95,12 +95,27 @@ impl House {
         Prometheus::with_history(&text)
     }
 
-    fn series(&self, now: u64) -> Vec<String> {
-        let Self { prefix, .. } = self;
+    fn series_of_alerts(&self) -> Vec<String> {
         let mut lines = vec![
             r#"ALERTS{alertname="Watchdog",alertstate="firing",severity="info"} 1"#.to_owned(),
             r#"gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault",severity="info"} 1"#.to_owned(),
         ];
+        for alert in self.alerts() {
+            let labels = alert["labels"].as_object().into_iter().flatten();
+            let labels: Vec<_> = labels
+                .map(|(name, value)| format!("{name}={value}"))
+                .collect();
+            lines.push(format!(
+                "ALERTS{{alertstate=\"firing\",{}}} 1",
+                labels.join(",")
+            ));
+        }
+        lines
+    }
+
+    fn series(&self, now: u64) -> Vec<String> {
+        let Self { prefix, .. } = self;
+        let mut lines = self.series_of_alerts();
         let mut add = |host: usize, metric: &str, labels: &str, value: u64| {
             let host = self.host(host);
             lines.push(format!(
@@ -191,16 +206,6 @@ impl House {
                 1,
             );
             add(0, "backup_data_read_back_timestamp_seconds", &data, 0);
-        }
-        for alert in self.alerts() {
-            let labels = alert["labels"].as_object().into_iter().flatten();
-            let labels: Vec<_> = labels
-                .map(|(name, value)| format!("{name}={value}"))
-                .collect();
-            lines.push(format!(
-                "ALERTS{{alertstate=\"firing\",{}}} 1",
-                labels.join(",")
-            ));
         }
         lines
     }

@@ -23,7 +23,8 @@ fn is_held(root: &Root, block: &str, is_usb: bool, layers: u8) -> bool {
     let holders = root.list(&format!("sys/class/block/{block}/holders"));
     holders.unwrap_or_default().iter().any(|holder| {
         let uuid = text(root, &format!("sys/class/block/{holder}/dm/uuid")).unwrap_or_default();
-        // udev activates LVM on each USB disk that is plugged in, also on one that is only visiting.
+        // udev activates LVM on each USB disk that is plugged in, also on one that is only
+        // visiting.
         let is_lvm = uuid.starts_with("LVM-") && !is_usb;
         holder.starts_with("md") || is_lvm || is_held(root, holder, is_usb, layers - 1)
     })
