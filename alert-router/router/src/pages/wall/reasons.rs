@@ -1,6 +1,8 @@
 //! Why a tile is yellow or red: the alerts about it, in a few words each.
 
-use gjallarhorn_engine::{FiringGroup, GroupId, Labels};
+use std::cmp::Reverse;
+
+use gjallarhorn_engine::{FiringGroup, GroupId, Labels, Severity};
 
 use super::tile::{Alert, Kind, State, Tile};
 use crate::pages::problems::{page_path, without_mark};
@@ -24,7 +26,10 @@ pub(super) fn of(tile: &Tile, groups: &[FiringGroup], band: Option<&GroupId>) ->
         return Vec::new();
     }
     let mut alerts: Vec<_> = tile.alerts.iter().collect();
-    alerts.sort_by_key(|alert| (std::cmp::Reverse(alert.state), alert.is_pending));
+    alerts.sort_by_key(|alert| (alert.is_pending, Reverse(Severity::of(&alert.labels))));
+    // A pending alert beside another one is mostly about the same fault.
+    let firing = alerts.iter().filter(|alert| !alert.is_pending).count();
+    alerts.truncate(firing.max(1));
     let group_of = |alert: &Alert| {
         let has_it = |group: &&FiringGroup| !alert.is_pending && contains(group, &alert.labels);
         groups.iter().find(has_it)
@@ -46,14 +51,15 @@ pub(super) fn of(tile: &Tile, groups: &[FiringGroup], band: Option<&GroupId>) ->
         {
             continue;
         }
-        // Beside a critical alert, a pending one is mostly a milder alert about the same fault.
-        if alert.is_pending && tile.state == State::Critical {
-            continue;
-        }
         let name = || without_kind(alert.labels.get("alertname").map_or("", String::as_str));
         let words = printable(&group.map_or_else(name, clause), LONGEST);
         let reason = Reason {
-            words: words + if alert.is_pending { " (pending)" } else { "" },
+            words: words
+                + if alert.is_pending {
+                    ", no alert yet"
+                } else {
+                    ""
+                },
             path: group.map(page_path),
         };
         if !reason.words.is_empty() && !reasons.contains(&reason) {

@@ -159,7 +159,7 @@ impl Row {
             .map(|one| printable(&name(one), LONGEST_NAME))
             .collect();
         if !down.is_empty() {
-            self.legend = format!("{} down", first_names(down.into_iter(), 2));
+            self.legend = format!("member {} down", first_names(down.into_iter(), 2));
         } else if !voters.is_empty() {
             self.legend = format!("{} of {} voters up", up(voters), voters.len());
         }

@@ -21,6 +21,8 @@ const LAYOUT: [&[(&str, &str, &[Kind])]; 3] = [
 pub(super) struct Section {
     pub(super) class: &'static str,
     pub(super) title: &'static str,
+    /// What the numbers at the right of its rows are.
+    pub(super) hint: &'static str,
     pub(super) rows: Vec<Row>,
     /// Whether its rows name their hosts.
     pub(super) has_hosts: bool,
@@ -62,6 +64,11 @@ pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>) -> Vec<Vec<Section>> {
                 column.push(Section {
                     class,
                     title,
+                    hint: match kinds {
+                        [Kind::Pool] => "used",
+                        [Kind::Backup, ..] => "last good one",
+                        _ => "",
+                    },
                     rows,
                     has_hosts,
                 });

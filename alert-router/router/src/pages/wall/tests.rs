@@ -371,24 +371,25 @@ fn a_yellow_tile_says_why() {
         render(view([&[swap], worse].concat(), tiles(&recorded(&faults)).0))
     };
     let pool = [alert(1, Severity::Critical, "🔴 odin: pool tank SUSPENDED")];
-    let pending = "<span>hot (pending)</span></p>";
-    for (page, reasons, others) in [
-        // The band says it, and nothing else does.
-        (page("pi-2", &[]), "\"why\">", ""),
+    // The band says it, and nothing else does.
+    assert!(!page("pi-2", &[]).contains("\"why\""));
+    for (host, reasons, others) in [
         (
-            page("pi-2", &pool),
-            "?from=wall\">swap is on again</a>",
+            "pi-2",
+            "?from=wall\">swap is on again</a></p>",
             "1 more alert, marked below",
         ),
         (
-            page("pi-1", &pool),
-            "<span>swap on</span>",
+            "pi-1",
+            "\"why\"><span>swap on</span></p>",
             "Also pi-2: swap is on again (zram0)<",
         ),
     ] {
-        assert!(page.contains(&format!("{reasons}{pending}")), "{page}");
-        assert!(page.contains(others), "{page}");
+        let page = page(host, &pool);
+        assert!(page.contains(reasons) && page.contains(others), "{page}");
     }
+    let page = render(view(Vec::new(), tiles(&recorded(&faults[1..])).0));
+    assert!(page.contains("<span>hot, no alert yet</span>"), "{page}");
 }
 
 #[test]

@@ -178,6 +178,10 @@ fn fault_and_advice(alert: &FiringGroup) -> (String, String) {
 /// Counts the problems after the worst. It names the first one that no tile shows.
 fn others(problems: &[Problem], rows: &[(&Tile, Row)]) -> String {
     let others = problems.get(1..).unwrap_or_default();
+    // Without tiles, the list is open.
+    if rows.is_empty() {
+        return "More alerts".to_owned();
+    }
     let reasons = || rows.iter().flat_map(|(_, row)| &row.reasons);
     let has_no_tile = |problem: &&Problem| {
         let path = Some(page_path(&problem.cause));
