@@ -63,7 +63,7 @@ rows:
           - {of: item, as: Of, fits: 12}
           - {of: C, as: Age of data, unit: dtdurations}
           - {of: D, as: Of its limit, bar: true}
-          - {of: E, as: Due in, unit: dtdurations}
+          - {of: E, as: Deadline, unit: dtdurations}
           - {of: F, as: Due every, unit: s}
           - {of: G, as: Size, unit: bytes}
           - {of: H, as: Usually, unit: bytes}

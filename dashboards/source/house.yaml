@@ -225,7 +225,7 @@ rows:
           - {of: item, as: Of, fits: 12}
           - {of: B, as: Age, unit: dtdurations, words: {"-1": never text}}
           - {of: D, as: Of its limit, bar: true}
-          - {of: C, as: Due in, unit: dtdurations}
+          - {of: C, as: Deadline, unit: dtdurations}
       - kind: lines
         title: Space used
         about: Of each file system. The dashboard of the hosts has how fast it grows, and the CPU, disks and network.

@@ -56,7 +56,7 @@ rows:
         columns:
           - of: A
             as: State
-            words: {0: ok green, 1: no detector blue, 2: soft limit orange, 3: slowed down orange, 4: weak power supply red, 5: too hot red}
+            words: {0: ok green, 1: no detector blue, 2: soft limit orange, 3: slowed down orange, 4: weak power supply orange, 5: too hot red}
           - {of: instance, as: Host}
           - {of: B, as: Chip, unit: celsius}
           - {of: C, as: Supply, unit: volt}

@@ -14,7 +14,7 @@ rows:
         words:
           0: No quorum red
           1: No leader red
-          2: One more failure stops it orange
+          2: One more failure stops it red
           3: Can lose a node green
         by: [cluster]
         known: "quorum_voters{@}"
