@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use gjallarhorn_zfs::parse::model::{Class, Pool, Vdev, VdevState};
+use gjallarhorn_zfs::parse::model::{Class, Pool, ScanFunction, ScanResult, Vdev, VdevState};
 use serde::{Deserialize, Serialize};
 
 use super::{History, Present};
@@ -137,7 +137,11 @@ impl History {
             dropped = drops.find(report, moment.now);
         }
         let cleared = &mut self.recent.cleared;
-        cleared.retain(|_, (at, _)| moment.now.abs_diff(*at) <= RESILVER_DELAY);
+        // On a large pool, the resilver that proves a drop may take long to reach the disk.
+        let is_resilvering = report.scan.as_ref().is_some_and(|scan| {
+            scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running
+        });
+        cleared.retain(|_, (at, _)| is_resilvering || moment.now.abs_diff(*at) <= RESILVER_DELAY);
         let mut present = BTreeSet::new();
         for device in report
             .vdevs()

@@ -88,8 +88,9 @@ fn a_full_pool_with_snapshots_has_space_after_the_commands_of_its_message() -> R
         guest.shell(
             "truncate -s 256M /var/tmp/small; zpool create -f -O compression=off small /var/tmp/small; zfs create small/data
              dd if=/dev/urandom of=/small/data/old bs=1M count=70 status=none; zfs snapshot small/data@monday
-             dd if=/dev/urandom of=/small/data/new bs=1M count=16 status=none; zfs snapshot small/data@tuesday; zpool sync small
-             zfs create -o canmount=off -o reservation=$(($(zfs get -Hpo value available small) - 2000000)) small/reserved",
+             dd if=/dev/urandom of=/small/data/new bs=1M count=16 status=none; zfs snapshot small/data@tuesday
+             zfs create -o canmount=off small/reserved; zpool sync small
+             zfs set reservation=$(($(zfs get -Hpo value available small) - 50000)) small/reserved",
         )?;
         Ok(())
     })?;
@@ -142,7 +143,8 @@ fn a_drop_is_told_although_a_spare_has_come() -> Result<()> {
     guest.scenario(&["push", "3"])?;
     guest.shell("until zpool status tank | grep a0000003 | grep -q ONLINE; do sleep 1; done")?;
     guest.shell("kill -CONT $(pgrep -o -x gjallarhorn-exp)")?;
-    odin.wait_for_sample("zfs_disk_drops", &["a0000003"], |drops| drops > 0.0)?;
+    odin.wait_for_sample("zfs_pool_spares", &["inuse"], |spares| spares > 0.0)?;
+    // OpenZFS 2.3 has begun the resilver again, so only its writes show that the disk was away.
     guest.scenario(&["settled", "tank"])?;
     let is_told = |message: &Message| message.everything().contains("was gone for a moment");
     world

@@ -18,6 +18,10 @@ struct Host {
     scan: [u64; 3],
     /// Whether the disk waits for a resilver.
     is_deferred: bool,
+    /// Whether a resilver has reached the disk.
+    is_reached: bool,
+    /// The time of the next report.
+    seconds: u64,
 }
 
 impl Host {
@@ -29,6 +33,8 @@ impl Host {
             root,
             scan: [1, 2, 500],
             is_deferred: false,
+            is_reached: true,
+            seconds: 0,
         };
         assert_eq!(host.earlier(state, errors), "");
         host
@@ -48,7 +54,11 @@ impl Host {
         change(&mut report, "vdev_stats", |words| {
             if words[1] == REMOVED {
                 (words[1], words[20]) = (state, errors);
-                words[VDEV_SCAN_PROCESSED] = if self.scan[0] == 2 { 4096 } else { 0 };
+                words[VDEV_SCAN_PROCESSED] = if self.scan[0] == 2 && self.is_reached {
+                    4096
+                } else {
+                    0
+                };
                 words[VDEV_RESILVER_DEFERRED] = self.is_deferred.into();
             }
         });
@@ -58,8 +68,8 @@ impl Host {
             words[3] = self.scan[2] + 1;
         });
         fs::write(self.root.path().join(REPORT), report).unwrap();
-        self.stage.round(at(0)).unwrap();
-        let page = self.stage.page(at(0));
+        self.stage.round(at(self.seconds)).unwrap();
+        let page = self.stage.page(at(self.seconds));
         page.lines()
             .filter_map(|line| Some(line.split_once("03\",was=")?.1.replace(['"', '}'], "")))
             .collect()
@@ -202,4 +212,16 @@ fn a_disk_that_waits_for_a_resilver_was_away() {
         assert_eq!(host.earlier(ONLINE, 0), "online 20");
         assert_eq!(host.drops(), "1");
     }
+}
+
+/// OpenZFS 2.3 begins a young resilver again, and lets no disk wait.
+#[test]
+fn a_disk_that_the_resilver_reaches_late_gets_its_record_back() {
+    let mut host = Host::with(ONLINE, 20);
+    host.scan = [2, 1, 700];
+    host.is_reached = false;
+    host.earlier(ONLINE, 0);
+    host.seconds = 600;
+    host.is_reached = true;
+    assert_eq!(host.earlier(ONLINE, 0), "online 20");
 }
