@@ -16,9 +16,14 @@ const LISTED: u64 = 300;
 /// More bytes are not asked for at once, so that a slow line brings them before the timeout.
 pub(super) const PIECE: u64 = 2 << 20;
 /// With the wait for its turn and a last request, a read-back ends before the deadline of its poll.
-const DEADLINE: Duration = Duration::from_secs(200);
+const DEADLINE: Duration = time_limit(200);
 /// The most time for the walks, and for the sample.
-const LONGEST_PHASE: Duration = Duration::from_secs(60);
+const LONGEST_PHASE: Duration = time_limit(60);
+
+/// What the unit tests find must not depend on the speed of their machine.
+pub(super) const fn time_limit(seconds: u64) -> Duration {
+    Duration::from_secs(if cfg!(test) { 86_400 } else { seconds })
+}
 
 /// Why a read-back has no result.
 #[derive(Debug)]

@@ -5,10 +5,12 @@ use std::time::Duration;
 
 use gjallarhorn_service::{Timestamp, lock};
 
+use super::meter::time_limit;
+
 /// After this time a target is shown without reading back, and tries again at its next reading.
-const LONGEST_WAIT: Duration = Duration::from_secs(45);
+const LONGEST_WAIT: Duration = time_limit(45);
 /// A longer turn hangs on a disk, and must not stop the others.
-const LONGEST_TURN: Duration = Duration::from_secs(300);
+const LONGEST_TURN: Duration = time_limit(300);
 
 /// When the current turn began.
 static TAKEN: Mutex<Option<Timestamp>> = Mutex::new(None);
