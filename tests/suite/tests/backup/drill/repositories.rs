@@ -44,6 +44,17 @@ impl Cluster {
         println!("{log}");
         assert!(log.contains(" Complete "), "{log}");
         let seen = self.seen()?;
+        assert!(seen.contains("backup_read_back_state{"), "{seen}");
+        println!(
+            "{}",
+            seen.split("\n\n")
+                .next()
+                .unwrap_or_default()
+                .lines()
+                .filter(|line| line.contains("damaged"))
+                .collect::<Vec<_>>()
+                .join("\n")
+        );
         let claims = seen.lines().filter_map(|line| {
             let labels = line.strip_prefix("backup_part_damaged{target=t,part=")?;
             Some(labels.split_once("/data}")?.0.to_owned())
@@ -164,12 +175,14 @@ fn exactly_the_claims_of_damaged_repositories_are_named() -> Result<()> {
         "state=done}",
         "data=one/data,state=covered",
         "data=two/data,state=covered",
-    ])?;
-    a_newer_version_keeps_the_damage(&cluster)
+    ])
 }
 
 /// A file that has grown shares its damaged part with the version that was found.
-fn a_newer_version_keeps_the_damage(cluster: &Cluster) -> Result<()> {
+#[test]
+#[ignore = "needs root, a node of Kubernetes, Velero and kopia"]
+fn a_newer_version_keeps_the_damage() -> Result<()> {
+    let cluster = Cluster::with_apps()?;
     let only_three = BTreeSet::from(["three".to_owned()]);
     let back_up = |name: &str, change: &str| {
         cluster.shell(&format!(
