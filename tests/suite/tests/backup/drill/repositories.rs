@@ -45,16 +45,6 @@ impl Cluster {
         assert!(log.contains(" Complete "), "{log}");
         let seen = self.seen()?;
         assert!(seen.contains("backup_read_back_state{"), "{seen}");
-        println!(
-            "{}",
-            seen.split("\n\n")
-                .next()
-                .unwrap_or_default()
-                .lines()
-                .filter(|line| line.contains("damaged"))
-                .collect::<Vec<_>>()
-                .join("\n")
-        );
         let claims = seen.lines().filter_map(|line| {
             let labels = line.strip_prefix("backup_part_damaged{target=t,part=")?;
             Some(labels.split_once("/data}")?.0.to_owned())
