@@ -166,7 +166,7 @@ groups:
         host_name_info{nodename!~"[0-9a-f]{12}"}
         unless on (job, instance, nodename) topk by (job, instance) (1, count_over_time(host_name_info[1d]))
         # It has the name by which Prometheus asks for it.
-        unless on (job, instance, nodename) label_replace(host_name_info, "nodename", "$1", "instance", "([^.:]+).*")
+        unless on (job, instance, nodename) label_replace(group by (job, instance) (host_name_info), "nodename", "$1", "instance", "([^.:]+).*")
         unless on (job, instance) (host_name_info
         and on (job, instance) (
           node_conformity_info and on (job, instance, machine_id_hash) count by (job, instance, machine_id_hash) (

@@ -226,7 +226,7 @@ groups:
           host_name_info{nodename!~"[0-9a-f]{12}"}
           unless on (job, instance, nodename) ${usual_name}
           # It has the name by which Prometheus asks for it.
-          unless on (job, instance, nodename) label_replace(host_name_info, "nodename", "$1", "instance", "([^.:]+).*")
+          unless on (job, instance, nodename) label_replace(group by (job, instance) (host_name_info), "nodename", "$1", "instance", "([^.:]+).*")
           unless on (job, instance) (${renamed})
         condition: host_name_info unless ${usual_name}
         identity: [job, instance, nodename]

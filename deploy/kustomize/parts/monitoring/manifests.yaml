@@ -753,7 +753,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d]))unless on(job,instance,nodename)label_replace(host_name_info,"nodename","$1","instance","([^.:]+).*")unless on(job,instance)(host_name_info and on(job,instance)(node_conformity_info and on(job,instance,machine_id_hash)count by(job,instance,machine_id_hash)(group by(job,instance,machine_id_hash,hostname)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])))>1)unless on(nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d]))),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
+          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d]))unless on(job,instance,nodename)label_replace(group by(job,instance)(host_name_info),"nodename","$1","instance","([^.:]+).*")unless on(job,instance)(host_name_info and on(job,instance)(node_conformity_info and on(job,instance,machine_id_hash)count by(job,instance,machine_id_hash)(group by(job,instance,machine_id_hash,hostname)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])))>1)unless on(nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d]))),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
         labels:
           alert_group: gjallarhorn-watching
           alertname: HostnameChanged
