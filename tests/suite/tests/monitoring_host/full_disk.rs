@@ -27,6 +27,8 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
         &query("count({__name__=~\".*_avail_bytes\",mountpoint=\"/var/data\"})"),
         |all| all.contains("=> 6 "),
     )?;
+    // The test alert of `setup` may arrive before the first Watchdog alert.
+    home.until("gjallarhorn-router check", |said| !said.contains("failed"))?;
     for verb in ["check", "alerts"] {
         let said = home.says(
             &format!("gjallarhorn-router {verb}"),
