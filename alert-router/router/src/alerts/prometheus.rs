@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Result, anyhow};
 use gjallarhorn_engine::Labels;
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::custom::{SETTING, recorded_settings};
@@ -13,7 +13,7 @@ use gjallarhorn_rules::settings::names_host;
 use super::names::{listed, shown, suggestion};
 use super::source::RuleFile;
 use crate::api::prometheus::query;
-use crate::api::prometheus_pages::{Answer, Group, Page, Rules};
+use crate::api::prometheus_pages::{Group, Rules};
 use crate::api::{Api, command_limits};
 use crate::config::file::Config;
 
@@ -58,19 +58,8 @@ fn settings_of(group: &Group) -> impl Iterator<Item = &Labels> {
 
 impl Loaded {
     pub(super) async fn ask(api: &Api) -> Result<Loaded> {
-        let response = api.get(Rules::PATH).await?;
-        ensure!(
-            response.status == 200,
-            "{} answers with status {}",
-            api.url(),
-            response.status
-        );
-        let answer: Answer<Rules> = serde_json::from_slice(&response.body)
-            .ok()
-            .with_context(|| format!("{} does not answer as Prometheus does", api.url()))?;
-        Ok(Loaded {
-            groups: answer.data.groups,
-        })
+        let Rules { groups } = api.ask().await?;
+        Ok(Loaded { groups })
     }
 
     /// The labels of the recorded settings.

@@ -6,6 +6,7 @@
 pub mod alertmanager;
 pub mod prometheus;
 pub(crate) mod prometheus_pages;
+mod reading;
 
 use std::sync::Arc;
 
@@ -16,31 +17,7 @@ use serde::de::DeserializeOwned;
 
 use crate::config::Access;
 use crate::secrets::{Credentials, Secrets};
-
-/// The limits of a command, which may read some thousand targets or rules.
-pub(crate) fn command_limits() -> Settings {
-    Settings {
-        body_limit: 32 << 20,
-        ..Settings::default()
-    }
-}
-
-/// A server has answered a command with another status than 200.
-#[derive(Debug, thiserror::Error)]
-#[error("{url} answers with status {status}{advice}")]
-pub(crate) struct WrongStatus {
-    pub(crate) url: String,
-    pub(crate) status: u16,
-    /// Empty, or begins with a full stop.
-    pub(crate) advice: String,
-}
-
-impl WrongStatus {
-    /// The status, if that is what an error is about.
-    pub(crate) fn of(error: &anyhow::Error) -> Option<u16> {
-        error.downcast_ref::<Self>().map(|wrong| wrong.status)
-    }
-}
+pub(crate) use reading::{WrongStatus, command_limits, plain_page, within};
 
 /// What a question to a server shows about it.
 #[derive(Debug, PartialEq, Eq)]
@@ -71,6 +48,8 @@ pub struct Api {
     url: String,
     access: Access,
     secrets: Arc<Secrets>,
+    /// See [`Api::with_advice`].
+    section: Option<&'static str>,
 }
 
 impl Api {
@@ -99,6 +78,7 @@ impl Api {
             url,
             access: access.clone(),
             secrets: credentials.secrets.clone(),
+            section: None,
         })
     }
 

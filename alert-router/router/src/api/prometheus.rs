@@ -55,7 +55,7 @@ impl Range {
 /// # Errors
 /// Why there are none, in a few words.
 pub async fn query(server: &Api, query: &str) -> Result<Vec<Series>, String> {
-    ask(server, "query", &[("query", query)]).await
+    ask(server, &query_path(query)).await
 }
 
 /// The series of a query at `start` and after each of `steps` steps of `step` seconds.
@@ -70,30 +70,28 @@ pub async fn range(
     steps: i64,
 ) -> Result<Vec<Range>, String> {
     let [start, end, step] = [start, start + step * steps, step].map(|seconds| seconds.to_string());
-    ask(
-        server,
-        "query_range",
-        &[
-            ("query", query),
-            ("start", &start),
-            ("end", &end),
-            ("step", &step),
-        ],
-    )
-    .await
+    let keys = [
+        ("query", query),
+        ("start", &start),
+        ("end", &end),
+        ("step", &step),
+    ];
+    ask(server, &path("query_range", &keys)).await
 }
 
-async fn ask<T: DeserializeOwned>(
-    server: &Api,
-    path: &str,
-    keys: &[(&str, &str)],
-) -> Result<Vec<T>, String> {
-    let word = |error: Error| error.kind.word().replace('_', " ");
+/// The path of an instant query.
+pub(crate) fn query_path(query: &str) -> String {
+    path("query", &[("query", query)])
+}
+
+fn path(page: &str, keys: &[(&str, &str)]) -> String {
     let query = Serializer::new(String::new()).extend_pairs(keys).finish();
-    let response = server
-        .get(&format!("/api/v1/{path}?{query}"))
-        .await
-        .map_err(word)?;
+    format!("/api/v1/{page}?{query}")
+}
+
+async fn ask<T: DeserializeOwned>(server: &Api, path: &str) -> Result<Vec<T>, String> {
+    let word = |error: Error| error.kind.word().replace('_', " ");
+    let response = server.get(path).await.map_err(word)?;
     match response.status {
         200 => {}
         status @ (401 | 403) => return Err(format!("status {status}, see prometheus_access")),

@@ -7,6 +7,9 @@ use jiff::Timestamp;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
+/// A path of the API that came with Prometheus 2.38.
+pub(crate) const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
+
 /// The `data` of a page of the API.
 pub(crate) trait Page: DeserializeOwned {
     /// Where it is.
@@ -117,6 +120,23 @@ impl Rule {
     pub(crate) fn is_recording(&self) -> bool {
         self.kind == "recording"
     }
+}
+
+/// Its pending and firing alerts.
+#[derive(Deserialize)]
+pub(crate) struct Alerts {
+    pub(crate) alerts: Vec<Alert>,
+}
+
+impl Page for Alerts {
+    const PATH: &str = "/api/v1/alerts";
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Alert {
+    pub(crate) state: String,
+    pub(crate) annotations: Labels,
 }
 
 /// The Alertmanagers that get its alerts.

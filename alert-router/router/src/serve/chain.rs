@@ -13,6 +13,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval_at};
 
 use crate::api::Asked;
 use crate::api::alertmanager::Alertmanagers;
+use crate::api::prometheus::query_path;
 use crate::endpoint::DEFAULT_SENDER;
 use crate::event_loop::EventSender;
 use crate::pages::wall::prometheus::Prometheus;
@@ -22,7 +23,7 @@ use crate::shared::Shared;
 const INTERVAL: Duration = Duration::from_secs(30);
 /// The query for our Watchdog alert within 150 seconds. A Prometheus that was restarted without the
 /// rules shows it for five minutes.
-const FIRING: &str = "/api/v1/query?query=last_over_time(ALERTS%7Balertname%3D%22Watchdog%22%2Cseverity%3D%22info%22%7D%5B150s%5D)";
+const FIRING: &str = r#"last_over_time(ALERTS{alertname="Watchdog",severity="info"}[150s])"#;
 /// For so many questions after another break, the Watchdog alert may still be on its way.
 /// Prometheus repeats it about every 75 seconds.
 const ON_ITS_WAY: u8 = 3;
@@ -131,7 +132,7 @@ async fn why_missing(prometheus: Option<&Prometheus>) -> ChainBreak {
     let Some(prometheus) = prometheus else {
         return ChainBreak::NoWatchdog;
     };
-    match Asked::<Value>::of(prometheus.api().get(FIRING).await) {
+    match Asked::<Value>::of(prometheus.api().get(&query_path(FIRING)).await) {
         Asked::Dead => ChainBreak::PrometheusDown,
         Asked::Refused => ChainBreak::NoWatchdog,
         Asked::Answered(answer) if answer["data"]["result"][0].is_null() => ChainBreak::NoRules,

@@ -1,27 +1,28 @@
 //! Whether a Prometheus can load the rules, and an Alertmanager what `setup` writes.
 
-use crate::api::WrongStatus;
-use crate::api::prometheus_pages::Build;
+use crate::api::prometheus_pages::{Build, FORMAT_QUERY};
+use crate::api::{Api, WrongStatus};
 
 /// 2.38 is the first release with the template function `toTime`. An older one refuses a rule file
 /// that uses it.
 const OLDEST_MINOR: u32 = 38;
 const SYSTEMS: &str = "Debian 12, Ubuntu 24.04 and Raspberry Pi OS 12 have such a version. An older system can still run the exporter";
-/// A path of the API that came with the same release.
-pub(super) const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
 
-/// Whether it was built without a version, so that only [`FORMAT_QUERY`] tells its age.
-pub(super) fn lacks_version(build: &Build) -> bool {
-    build.version.is_empty() && !build.go_version.is_empty()
-}
-
-/// [`too_old`] for a running server.
-pub(super) fn too_old_build(build: &Build) -> Option<String> {
+/// [`too_old`] for a running server; `None` also if its age is not known.
+pub(super) async fn too_old_server(server: &Api) -> Option<String> {
+    let build: Build = server.ask().await.ok()?;
     // Another server with this API only imitates a version.
     if build.go_version.is_empty() {
         return None;
     }
-    too_old(&build.version)
+    if !build.version.is_empty() {
+        return too_old(&build.version);
+    }
+    // It was built without a version, so only its API tells its age.
+    match WrongStatus::of(&server.page(FORMAT_QUERY).await.err()?) {
+        Some(404 | 405) => Some(advice("This Prometheus")),
+        _ => None,
+    }
 }
 
 /// What to tell a person about a version such as `2.31.2+ds1-1ubuntu1`; `None` if it is new enough,
@@ -34,14 +35,6 @@ pub(super) fn too_old(version: &str) -> Option<String> {
         .parse()
         .ok()?;
     (minor < OLDEST_MINOR).then(|| advice(&format!("Prometheus 2.{minor}")))
-}
-
-/// The same by the error of a request for [`FORMAT_QUERY`].
-pub(super) fn too_old_by(error: &anyhow::Error) -> Option<String> {
-    match WrongStatus::of(error) {
-        Some(404 | 405) => Some(advice("This Prometheus")),
-        _ => None,
-    }
 }
 
 fn advice(which: &str) -> String {

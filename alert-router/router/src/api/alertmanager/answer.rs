@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use gjallarhorn_engine::{Engine, Severity, Suppression, Timestamp};
+use gjallarhorn_engine::{Engine, Labels, Severity, Suppression, Timestamp};
 use serde::{Deserialize, Deserializer, de};
 use serde_json::{Value, json};
 
@@ -44,6 +44,37 @@ pub(crate) struct Status {
     silenced_by: Vec<String>,
     /// The time intervals that mute it. Versions before 0.28 do not say.
     muted_by: Option<Vec<String>>,
+}
+
+/// An alert with the receivers that were chosen for it.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Routed {
+    pub(crate) annotations: Labels,
+    pub(crate) receivers: Vec<Receiver>,
+    pub(crate) status: Status,
+}
+
+/// What Alertmanager says about itself.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct About {
+    pub(crate) config: Original,
+    #[serde(default)]
+    pub(crate) cluster: Cluster,
+    #[serde(default)]
+    pub(crate) version_info: Labels,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Original {
+    pub(crate) original: String,
+}
+
+#[derive(Default, Deserialize)]
+pub(crate) struct Cluster {
+    /// With itself. Without a cluster there are none.
+    pub(crate) peers: Option<Vec<de::IgnoredAny>>,
 }
 
 /// A silence of Alertmanager.

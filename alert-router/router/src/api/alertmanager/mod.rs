@@ -19,7 +19,7 @@ use super::{Api, Asked};
 use crate::config::Access;
 use crate::config::file::Config;
 use crate::secrets::Credentials;
-pub(crate) use answer::{Alert, Receiver, Status};
+pub(crate) use answer::{About, Alert, Receiver, Routed, Status};
 pub use answer::{Answer, Group, Silence};
 pub(crate) use silences::{Listed, Standing};
 
@@ -31,8 +31,14 @@ const LIMIT_BYTES: usize = 16 << 20;
 const WAIT_FOR_COPY: Duration = Duration::from_millis(500);
 /// The same for an Alertmanager that may have other alerts.
 const WAIT_FOR_OTHER: Duration = Duration::from_secs(5);
-/// The path of the Watchdog alerts.
-pub(crate) const WATCHDOGS: &str = "/api/v2/alerts?filter=alertname%3D%22Watchdog%22";
+const GROUPS: &str = "/api/v2/alerts/groups";
+pub(crate) const SILENCES: &str = "/api/v2/silences";
+pub(crate) const STATUS: &str = "/api/v2/status";
+
+/// The path of the alerts with this name, which needs no escaping.
+pub(crate) fn named(name: &str) -> String {
+    format!("/api/v2/alerts?filter=alertname%3D%22{name}%22")
+}
 
 /// The Alertmanagers of the configuration.
 #[derive(Clone, Debug)]
@@ -107,7 +113,7 @@ impl Alertmanagers {
         let (mut all, mut answering) = (Answer::default(), Vec::new());
         for (index, server) in self.servers.iter().enumerate() {
             let is_last_chance = answering.is_empty() && index + 1 == self.servers.len();
-            match get::<Vec<Group>>(server, "/api/v2/alerts/groups").await {
+            match get::<Vec<Group>>(server, GROUPS).await {
                 Ok(groups) => all.groups.extend(groups),
                 Err(_) if self.one_is_enough && !is_last_chance => continue,
                 Err(error) => return Err(error),
@@ -117,14 +123,13 @@ impl Alertmanagers {
         if all.has_silenced() {
             for server in &answering {
                 all.silences
-                    .extend(get::<Vec<Silence>>(server, "/api/v2/silences").await?);
+                    .extend(get::<Vec<Silence>>(server, SILENCES).await?);
             }
         }
         if all.hides_muting() {
             for server in &answering {
-                let status = get::<Value>(server, "/api/v2/status").await?;
-                all.configurations
-                    .extend(status["config"]["original"].as_str().map(str::to_owned));
+                let about: About = get(server, STATUS).await?;
+                all.configurations.push(about.config.original);
             }
         }
         Ok(all)
@@ -136,7 +141,7 @@ impl Alertmanagers {
     /// # Errors
     /// None does.
     pub(crate) async fn answering(&self) -> Result<(Alertmanagers, Answer)> {
-        let (servers, groups) = self.list("/api/v2/alerts/groups").await?;
+        let (servers, groups) = self.list(GROUPS).await?;
         Ok((
             Alertmanagers { servers, ..*self },
             Answer {
@@ -209,7 +214,9 @@ impl Alertmanagers {
     pub(crate) async fn watchdogs(&self) -> Asked<Vec<gjallarhorn_engine::Alert>> {
         let mut asking = JoinSet::new();
         for server in self.servers.clone() {
-            asking.spawn(async move { Asked::<Vec<Alert>>::of(server.get(WATCHDOGS).await) });
+            asking.spawn(
+                async move { Asked::<Vec<Alert>>::of(server.get(&named("Watchdog")).await) },
+            );
         }
         let (mut all, mut is_dead) = (None::<Vec<_>>, true);
         while let Some(asked) = asking.join_next().await {
@@ -269,7 +276,7 @@ impl Alertmanagers {
 
     /// The silences of those Alertmanagers that answer.
     async fn silences(&self) -> Result<Vec<Listed>> {
-        Ok(self.list("/api/v2/silences").await?.1)
+        Ok(self.list(SILENCES).await?.1)
     }
 
     /// Ends a silence at each Alertmanager, so that none sends the old state back to the person
@@ -312,7 +319,7 @@ impl Alertmanagers {
         let mut failure = None;
         for server in &self.servers {
             match server
-                .post("/api/v2/silences", silence.to_string())
+                .post(SILENCES, silence.to_string())
                 .await
                 .map_err(Into::into)
                 .and_then(accepted)

@@ -9,9 +9,9 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 
 use super::routes::{Route, Written};
-use super::server::{Server, configuration, date};
+use super::server::{configuration, date};
 use super::shipped::{WATCHDOG, is_ours};
-use crate::api::alertmanager as api;
+use crate::api::{Api, alertmanager as api};
 
 /// Its configuration and state.
 #[derive(Clone, Debug, Default)]
@@ -144,42 +144,24 @@ impl Alertmanager {
     }
 }
 
-#[derive(Deserialize)]
-struct About {
-    config: Original,
-    #[serde(default)]
-    cluster: Cluster,
-}
-
-#[derive(Default, Deserialize)]
-struct Cluster {
-    /// With itself. Without a cluster there are none.
-    peers: Option<Vec<IgnoredAny>>,
-}
-
-#[derive(Deserialize)]
-struct Original {
-    original: String,
-}
-
 /// Asks Alertmanager.
 ///
 /// # Errors
 /// It does not answer, or not as Alertmanager does.
-pub(super) async fn ask(server: &Server) -> Result<Alertmanager> {
-    let about: About = server.get("/api/v2/status").await?;
+pub(super) async fn ask(server: &Api) -> Result<Alertmanager> {
+    let about: api::About = server.json(api::STATUS).await?;
     let Config { route, receivers } = configuration(&about.config.original)?;
     Ok(Alertmanager {
         route: Route::new(&route, &Route::default()),
         receivers,
-        watchdogs: server.get(api::WATCHDOGS).await?,
+        watchdogs: server.json(&api::named(WATCHDOG)).await?,
         figures: figures(server).await.ok(),
-        silences: server.get("/api/v2/silences").await.ok(),
+        silences: server.json(api::SILENCES).await.ok(),
         is_alone: about.cluster.peers.is_some_and(|peers| peers.len() == 1),
     })
 }
 
-async fn figures(server: &Server) -> Result<Figures> {
+async fn figures(server: &Api) -> Result<Figures> {
     let response = server.page("/metrics").await?;
     let now = date(&response).context("no date")?;
     let page = String::from_utf8_lossy(&response.body);

@@ -11,8 +11,9 @@ use super::alertmanager::{self, Alertmanager};
 use super::finding::{Finding, Kind, Tally, are_clean};
 use super::missing::Sight;
 use super::proof;
-use super::server::{Server, address};
+use super::server::address;
 use super::{missing, prometheus, rules, scrapes, unscraped};
+use crate::api::{Api, command_limits};
 use crate::arrivals::{Report, SenderReport};
 use crate::config::file::Config;
 use crate::names::DEFAULT_SENDER;
@@ -130,13 +131,9 @@ impl Chain<'_> {
     }
 
     async fn ask_prometheus(self, url: &str) -> Result<prometheus::Prometheus> {
-        prometheus::ask(&Server::new(
-            url,
-            "prometheus_access",
-            &self.config.prometheus_access,
-            self.credentials,
-        )?)
-        .await
+        let access = &self.config.prometheus_access;
+        let server = Api::new(url, access, self.credentials, command_limits())?;
+        prometheus::ask(&server.with_advice("prometheus_access")).await
     }
 
     async fn report(self) -> Result<Report> {
@@ -149,12 +146,9 @@ impl Chain<'_> {
         url: &str,
         target_labels: &BTreeSet<String>,
     ) -> Result<(Alertmanager, Vec<Finding>)> {
-        let server = Server::new(
-            url,
-            "alertmanager_access",
-            &self.config.alertmanager_access,
-            self.credentials,
-        )?;
+        let access = &self.config.alertmanager_access;
+        let server = Api::new(url, access, self.credentials, command_limits())?;
+        let server = server.with_advice("alertmanager_access");
         let mut ends = None;
         loop {
             let report = self.report().await.ok();

@@ -38,6 +38,7 @@ use nix::sys::statfs::{FsType, statfs};
 
 use super::cli::{CheckOptions, Options};
 use super::{FAILED, WRONG, complain, print, read_config, running, serve, setup};
+use crate::api::{command_limits, plain_page};
 use crate::config::file::Config;
 use crate::pages;
 use crate::serve::reload::DEFAULT_FILE;
@@ -200,7 +201,7 @@ fn is_on_zfs(folder: &Path) -> bool {
 
 /// Whether an exporter on this machine monitors ZFS pools.
 async fn has_pools() -> bool {
-    let page = server::metrics_at("127.0.0.1:19134").await;
+    let page = plain_page("127.0.0.1:19134", "/metrics", command_limits()).await;
     let is_active = |line: &str| line == "gjallarhorn_role_active{role=\"zfs\"} 1";
     page.is_ok_and(|page| page.split('\n').any(is_active))
 }

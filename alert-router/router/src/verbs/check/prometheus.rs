@@ -7,18 +7,19 @@ use anyhow::{Result, bail};
 use serde::Deserialize;
 
 use super::finding::{Finding, names};
-use super::server::{Server, address, configuration, date};
+use super::server::{address, configuration, date};
+use crate::api::Api;
+use crate::api::prometheus::query_path;
 use crate::api::prometheus_pages::{
     ActiveTargets, Alertmanager, Alertmanagers, Answer, Configuration, Found, Group, Page as _,
     Rules, Runtime, Target, TargetLabels,
 };
 use crate::text::shown;
-use crate::verbs::prometheus_version::{FORMAT_QUERY, lacks_version, too_old_build, too_old_by};
+use crate::verbs::prometheus_version::too_old_server;
 
 /// How long it may take to list targets and Alertmanagers after a reload.
 const DISCOVERY: Duration = Duration::from_secs(7);
-const UNSCRAPED_MEMBERS: &str =
-    "quorum_member_info%20unless%20on(cluster,node)%20quorum_own_member_info";
+const UNSCRAPED_MEMBERS: &str = "quorum_member_info unless on(cluster,node) quorum_own_member_info";
 
 /// What Prometheus says about itself.
 #[derive(Clone, Debug, Default)]
@@ -92,13 +93,13 @@ struct Relabel {
 ///
 /// # Errors
 /// It does not answer, or not as Prometheus does. It is too old for the rules.
-pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
+pub(super) async fn ask(server: &Api) -> Result<Prometheus> {
     let has_reloaded = reload(server).await;
     let targets: ActiveTargets = server.ask().await?;
-    if let Some(too_old) = too_old(server).await {
+    if let Some(too_old) = too_old_server(server).await {
         bail!(too_old);
     }
-    let roles = series(server, "gjallarhorn_role_active%3D%3D1").await?;
+    let roles = series(server, "gjallarhorn_role_active == 1").await?;
     let hosts = series(server, "node_conformity_info").await?;
     let nodes = series(server, "node_uname_info").await?;
     let unscraped_members = series(server, UNSCRAPED_MEMBERS).await?;
@@ -121,24 +122,14 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
     })
 }
 
-/// The series of a query that is encoded for a URL.
-async fn series(server: &Server, query: &str) -> Result<Vec<Series>> {
-    let answer: Answer<Found<Series>> = server.get(&format!("/api/v1/query?query={query}")).await?;
+/// The series of a query.
+async fn series(server: &Api, query: &str) -> Result<Vec<Series>> {
+    let answer: Answer<Found<Series>> = server.json(&query_path(query)).await?;
     Ok(answer.data.result)
 }
 
-/// Why it cannot load the rules, if its age is known.
-async fn too_old(server: &Server) -> Option<String> {
-    let build = server.ask().await.ok()?;
-    if lacks_version(&build) {
-        too_old_by(&server.page(FORMAT_QUERY).await.err()?)
-    } else {
-        too_old_build(&build)
-    }
-}
-
 /// Whether its last reload worked. If that was just now, waits for its effect.
-async fn reload(server: &Server) -> Option<bool> {
+async fn reload(server: &Api) -> Option<bool> {
     let response = server.page(Runtime::PATH).await.ok()?;
     let runtime = serde_json::from_slice::<Answer<Runtime>>(&response.body)
         .ok()?

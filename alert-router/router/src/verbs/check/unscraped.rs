@@ -1,16 +1,15 @@
 //! Roles that nobody scrapes. No alert reports them, because the rules see only what is scraped.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use tokio::task::JoinSet;
-use tokio::time::timeout;
 
 use super::finding::{Finding, Kind, names};
 use super::prometheus::Prometheus;
 use super::scrapes::JOB;
-use super::server::{address, metrics_at};
+use super::server::address;
 use crate::api::prometheus_pages::Target;
+use crate::api::{plain_page, within};
 use crate::names::{bare, is_host, is_ip, short, without_port};
 use crate::text::shown;
 use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
@@ -80,8 +79,7 @@ fn places(prometheus: &Prometheus) -> Vec<Place> {
 impl Place {
     async fn answers(&self) -> bool {
         let address = self.pod.beside(&self.exporter);
-        let deadline = Duration::from_secs(DEADLINE_SECONDS);
-        let Ok(Ok(page)) = timeout(deadline, metrics_at(&address)).await else {
+        let Ok(page) = plain_page(&address, "/metrics", within(DEADLINE_SECONDS)).await else {
             return false;
         };
         self.pod.is_active_on(&page).is_some()

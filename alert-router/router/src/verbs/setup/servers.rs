@@ -1,11 +1,12 @@
 //! The URLs of Prometheus, of Alertmanager and of the router itself. The links in messages and the
 //! page for the wall need them.
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 use gjallarhorn_client::Settings;
 use gjallarhorn_service::runtime;
 
-use crate::api::Api;
+use crate::api::prometheus_pages::{Build, Page as _};
+use crate::api::{Api, alertmanager};
 use crate::config::Access;
 use crate::config::file::Config;
 use crate::terminal::ask;
@@ -22,12 +23,12 @@ struct Server {
 const PROMETHEUS: Server = Server {
     name: "Prometheus",
     port: 9090,
-    path: "/api/v1/status/buildinfo",
+    path: Build::PATH,
 };
 const ALERTMANAGER: Server = Server {
     name: "Alertmanager",
     port: 9093,
-    path: "/api/v2/status",
+    path: alertmanager::STATUS,
 };
 
 /// Finds what the configuration does not name: servers on this machine by themselves, others by
@@ -82,14 +83,7 @@ impl Server {
     /// Whether the server is at this URL.
     fn answers_at(&self, url: &str) -> Result<()> {
         let server = Api::connect(url, &Access::default(), Settings::default())?;
-        let response = runtime::block_on(async { anyhow::Ok(server.get(self.path).await) })??;
-        if response.status != 200 {
-            bail!(
-                "{} does not answer at {url}: status {}",
-                self.name,
-                response.status
-            );
-        }
+        runtime::block_on(server.page(self.path))?;
         Ok(())
     }
 }

@@ -7,6 +7,7 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, bail};
+use gjallarhorn_service::runtime::block_on;
 use gjallarhorn_setup::yaml;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -16,8 +17,8 @@ use yaml_serde::Value;
 
 use super::program::{PROMETHEUS, Program};
 use super::{File, Reader, first_files, network, pair_access};
-use crate::api::WrongStatus;
-use crate::api::prometheus_pages::{Answer, Page};
+use crate::api::prometheus_pages::Page;
+use crate::api::{Api, WrongStatus, within};
 use crate::config::Access;
 use crate::config::file::Config;
 use crate::names::local_address;
@@ -205,18 +206,20 @@ impl Daemon {
         format!("Its log: journalctl -u {} -n 20", self.unit.name)
     }
 
-    pub(super) fn get(&self, path: &str) -> Result<String> {
-        network::get(&self.url, path, &self.access, 20)
+    pub(super) fn api(&self) -> Result<Api> {
+        Api::connect(&self.url, &self.access, within(20))
+    }
+
+    fn get(&self, path: &str) -> Result<String> {
+        block_on(self.api()?.text(path))
     }
 
     pub(super) fn json<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
-        serde_json::from_str(&self.get(path)?)
-            .with_context(|| format!("read the answer of {}{path}", self.url))
+        block_on(self.api()?.json(path))
     }
 
-    /// Reads a page of the API of Prometheus.
     pub(super) fn ask<P: Page>(&self) -> Result<P> {
-        Ok(self.json::<Answer<P>>(P::PATH)?.data)
+        block_on(self.api()?.ask())
     }
 
     /// Makes it read its files, and waits for the result. `systemctl reload` would not, and not

@@ -1,46 +1,17 @@
 //! Addresses, and requests that block.
 
 use std::net::{IpAddr, UdpSocket};
-use std::time::Duration;
 
-use anyhow::{Result, bail};
-use gjallarhorn_client::Settings;
-use gjallarhorn_service::runtime;
+use anyhow::Result;
+use gjallarhorn_service::runtime::block_on;
 
-use crate::api::{Api, WrongStatus, command_limits};
-use crate::config::Access;
+use crate::api::{plain_page, within};
 pub(super) use crate::names::address;
 use crate::names::{bare, port_of, without_port};
 
-/// The text of a page, within so many seconds.
-///
-/// # Errors
-/// There is no answer, or not with the status 200.
-pub(super) fn get(url: &str, path: &str, access: &Access, seconds: u64) -> Result<String> {
-    let limits = Settings {
-        deadline: Duration::from_secs(seconds),
-        ..command_limits()
-    };
-    let server = Api::connect(url, access, limits)?;
-    let response = runtime::block_on(async { anyhow::Ok(server.get(path).await) })??;
-    if response.status != 200 {
-        bail!(WrongStatus {
-            url: format!("{url}{path}"),
-            status: response.status,
-            advice: String::new(),
-        });
-    }
-    Ok(String::from_utf8_lossy(&response.body).into_owned())
-}
-
-/// The same from a server at `HOST:PORT` without TLS or a password.
+/// The text of a page at `HOST:PORT` without TLS or a password, within so many seconds.
 pub(super) fn get_plain(address: &str, path: &str, seconds: u64) -> Result<String> {
-    get(
-        &format!("http://{address}"),
-        path,
-        &Access::default(),
-        seconds,
-    )
+    block_on(plain_page(address, path, within(seconds)))
 }
 
 /// The value of a sample without labels on a page of metrics.

@@ -3,16 +3,16 @@
 use std::path::Path;
 
 use anyhow::{Result, bail};
+use gjallarhorn_service::runtime::block_on;
 
 use super::daemon::{BY_HAND, Daemon};
 use super::program::{ALERTMANAGER, PROMETHEUS, Program};
 use super::{first_files, listen, network, ports};
+use crate::api::alertmanager::{About, STATUS};
 use crate::config::file::Config;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
-use crate::verbs::prometheus_version::{
-    FORMAT_QUERY, lacks_version, too_old, too_old_alertmanager, too_old_build, too_old_by,
-};
+use crate::verbs::prometheus_version::{too_old, too_old_alertmanager, too_old_server};
 use crate::verbs::setup::service;
 use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl, until};
 
@@ -206,12 +206,7 @@ fn old_package(program: &Program, too_old: fn(&str) -> Option<String>) -> Option
 fn old_prometheus(config: &Config) -> Option<String> {
     let daemon = Daemon::find(&PROMETHEUS, config);
     if daemon.unit.pid.is_some() {
-        let build = daemon.ask().ok()?;
-        return if lacks_version(&build) {
-            too_old_by(&daemon.get(FORMAT_QUERY).err()?)
-        } else {
-            too_old_build(&build)
-        };
+        return block_on(async { anyhow::Ok(too_old_server(&daemon.api()?).await) }).ok()?;
     }
     too_old(&version_of_program(&daemon)?)
 }
@@ -221,8 +216,8 @@ fn old_alertmanager(config: &Config) -> Option<String> {
     if daemon.unit.pid.is_none() {
         return too_old_alertmanager(&version_of_program(&daemon)?);
     }
-    let status: serde_json::Value = daemon.json("/api/v2/status").ok()?;
-    too_old_alertmanager(status["versionInfo"]["version"].as_str()?)
+    let about: About = daemon.json(STATUS).ok()?;
+    too_old_alertmanager(about.version_info.get("version")?)
 }
 
 /// What the program of a service says for `--version`, from the number on.

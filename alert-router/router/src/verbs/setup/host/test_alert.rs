@@ -6,15 +6,17 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_engine::Labels;
 use gjallarhorn_service::Timestamp;
 use gjallarhorn_setup::disk;
 use gjallarhorn_setup::yaml::quoted;
-use serde_json::Value;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
 use super::{File, Kind, Reader};
 use crate::alerts::{FOLDER, LABEL};
+use crate::api::alertmanager::{Routed, named};
+use crate::api::prometheus_pages::{Alert, Alerts};
 use crate::config::file::Config;
 use crate::ledger::history::{Episode, attempts_of, episodes};
 use crate::terminal::print;
@@ -141,20 +143,17 @@ groups:
     }
 
     /// By an annotation, because `alert_relabel_configs` may change any label.
-    fn is_ours(&self, alert: &Value) -> bool {
+    fn is_ours(&self, annotations: &Labels) -> bool {
         let id = format!("{NAME}/critical/{}", self.began);
-        alert["annotations"]["evidence"]
-            .as_str()
+        annotations
+            .get("evidence")
             .is_some_and(|evidence| evidence.contains(&id))
     }
 
     fn fires(&self) -> bool {
-        let answer: Value = self.prometheus.json("/api/v1/alerts").unwrap_or_default();
-        answer["data"]["alerts"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .any(|alert| self.is_ours(alert) && alert["state"] == "firing")
+        let fires = |alert: &Alert| self.is_ours(&alert.annotations) && alert.state == "firing";
+        let page = self.prometheus.ask::<Alerts>();
+        page.is_ok_and(|page| page.alerts.iter().any(fires))
     }
 
     /// Returns how many messages were sent.
@@ -198,13 +197,12 @@ groups:
             alertmanager,
             ..
         } = self;
-        let path = format!("/api/v2/alerts?filter=alertname%3D%22{NAME}%22");
         let alert = until(STEP, || {
             alertmanager
-                .json::<Vec<Value>>(&path)
+                .json::<Vec<Routed>>(&named(NAME))
                 .ok()?
                 .into_iter()
-                .find(|alert| self.is_ours(alert))
+                .find(|alert| self.is_ours(&alert.annotations))
         });
         let Some(alert) = alert else {
             bail!(
@@ -213,19 +211,13 @@ groups:
                 prometheus.log()
             );
         };
-        let receivers: Vec<&str> = alert["receivers"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(|one| one["name"].as_str())
-            .collect();
-        let receivers = receivers.join(", ");
-        if alert["status"]["state"] == "suppressed" {
+        if alert.status.state == "suppressed" {
             bail!(
                 "Alertmanager has it, but a silence or an inhibit rule holds it back. See: amtool silence query"
             );
         }
-        Ok(receivers)
+        let receivers = Vec::from_iter(alert.receivers.into_iter().map(|one| one.name));
+        Ok(receivers.join(", "))
     }
 
     /// Returns how many messages were sent. It waits for every target, because the last one may
