@@ -3,11 +3,12 @@
 use std::collections::VecDeque;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
 use super::{Shared, unread};
-use crate::source::Paths;
+use crate::source::{Paths, time_limit};
 
 /// Folders without backups, or with copies of what is elsewhere. Paths below the root.
 const LEFT_OUT: &[&str] = &[
@@ -37,9 +38,8 @@ const LEFT_OUT: &[&str] = &[
 const DEEPEST: usize = 5;
 /// More folders are not looked at.
 const MOST_FOLDERS: usize = 50_000;
-/// How long the search may take (seconds). It ends before the deadline of all searches, and can say
-/// where.
-const SECONDS: u64 = 20;
+/// How long the search may take. It ends before the deadline of all searches, and can say where.
+const LONGEST: Duration = time_limit(20);
 
 /// Looks through the folders near the root first. Links are not followed.
 pub(super) fn search(paths: &Paths, findings: &Shared) {
@@ -48,7 +48,7 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
     let (mut seen, mut denied) = (0, Vec::new());
     while let Some((folder, depth)) = folders.pop_front() {
         seen += 1;
-        if seen > MOST_FOLDERS || began.elapsed().as_secs() >= SECONDS {
+        if seen > MOST_FOLDERS || began.elapsed() >= LONGEST {
             let message = format!(
                 "directories: stopped at /{} after {} s",
                 folder.display(),

@@ -37,11 +37,11 @@ use walk::Budget;
 /// What is looked at in one reading.
 const BUDGET: Budget = Budget {
     entries: 500_000,
-    time: Duration::from_secs(60),
+    time: super::time_limit(60),
 };
 /// A folder that takes this long to read is read at most for one part in [`REST`] of the time, so
 /// that the disk is free for others.
-const SLOW: Duration = Duration::from_secs(1);
+const SLOW: Duration = super::time_limit(1);
 const REST: u32 = 20;
 /// A canary holds a time.
 const CANARY_BYTES: usize = 256;

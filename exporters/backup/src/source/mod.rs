@@ -38,6 +38,12 @@ mod verifications;
 pub mod volumesnapshots;
 pub mod zfs;
 
+/// A limit for work that ends with a part of its result. Unit tests get a day, so that what they
+/// find does not depend on the speed of their machine.
+pub(crate) const fn time_limit(seconds: u64) -> Duration {
+    Duration::from_secs(if cfg!(test) { 86_400 } else { seconds })
+}
+
 label_values! {
     /// How it is known when a backup was made.
     pub enum Method {

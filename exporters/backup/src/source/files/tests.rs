@@ -288,11 +288,7 @@ fn a_folder_that_takes_long_is_not_read_again_at_once() {
     write(&folder.path().join("dumps/a"), "1", 1000);
     let mut files = open(folder.path(), "newest-in: /dumps");
     let first = files.read(at(NOON)).unwrap();
-    files.last = Some((
-        first,
-        gjallarhorn_service::Timestamp::now(),
-        Duration::from_secs(60),
-    ));
+    files.last = Some((first, gjallarhorn_service::Timestamp::now(), SLOW));
     write(&folder.path().join("dumps/b"), "1", 2000);
     assert_eq!(files.read(at(NOON)).unwrap().items[""].backups.len(), 1);
     files.last.as_mut().unwrap().2 = Duration::ZERO;

@@ -6,6 +6,7 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use crate::parse::restic::Id;
 use crate::source::store::{Entry, Store};
+use crate::source::time_limit;
 
 /// Providers charge for requests too, so a request to a server counts as at least so many bytes.
 const REQUEST: u64 = 128 << 10;
@@ -19,11 +20,6 @@ pub(super) const PIECE: u64 = 2 << 20;
 const DEADLINE: Duration = time_limit(200);
 /// The most time for the walks, and for the sample.
 const LONGEST_PHASE: Duration = time_limit(60);
-
-/// What the unit tests find must not depend on the speed of their machine.
-pub(super) const fn time_limit(seconds: u64) -> Duration {
-    Duration::from_secs(if cfg!(test) { 86_400 } else { seconds })
-}
 
 /// Why a read-back has no result.
 #[derive(Debug)]

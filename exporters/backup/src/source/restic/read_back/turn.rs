@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::{Timestamp, lock};
 
-use super::meter::time_limit;
+use crate::source::time_limit;
 
 /// After this time a target is shown without reading back, and tries again at its next reading.
 const LONGEST_WAIT: Duration = time_limit(45);
