@@ -14,8 +14,10 @@ use crate::clock::Timestamp;
 use crate::failure::FailureKind;
 use crate::{families, lock};
 pub use handles::{RoleHandle, SourceHandle};
+pub use words::problems;
 
 mod handles;
+mod words;
 
 /// At most this many series of self-health on one page.
 const SERIES_LIMIT: usize = 100_000;

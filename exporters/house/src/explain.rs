@@ -3,12 +3,13 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
+use gjallarhorn_service::health::problems;
 use gjallarhorn_service::text::{ago, span};
 use gjallarhorn_service::{Timestamp, lock};
 
 use crate::labels::Flag;
 use crate::parse::nut::Ups;
-use crate::role::{House, Readings, UPS};
+use crate::role::{House, Readings};
 use crate::source::filesystems::Filesystem;
 use crate::source::network::Probe;
 
@@ -27,7 +28,7 @@ pub(crate) fn text(house: &House, now: Timestamp) -> String {
             probes.iter().for_each(|found| probe(found, now, &mut out));
         }
     }
-    errors(house, now, &mut out);
+    out.push_str(&problems(&house.results.health(now), now));
     let config = &house.config;
     let missing = [
         ("a UPS", config.ups.is_empty()),
@@ -150,21 +151,4 @@ fn probe(probe: &Probe, now: Timestamp, out: &mut String) {
         &format!("{outcome} ({}){}", probe.how, expiry.unwrap_or_default()),
         out,
     );
-}
-
-/// Writes why sources cannot be read.
-fn errors(house: &House, now: Timestamp, out: &mut String) {
-    let failed = house
-        .results
-        .health(now)
-        .into_iter()
-        .filter(|row| !row.error.is_empty());
-    for row in failed {
-        let name = if row.source == UPS {
-            format!("{UPS} {}", row.item)
-        } else {
-            row.source.to_owned()
-        };
-        let _ = write!(out, "\nCannot read {name}:\n  {}\n", row.error);
-    }
 }

@@ -174,21 +174,7 @@ fn row(row: Option<&SourceReport>, name: &str, about: &str, now: Timestamp, out:
         let _ = writeln!(out, "  {name:<11} not read yet ({about})");
         return;
     };
-    let age = row.last_success.map_or_else(
-        || "never read".to_owned(),
-        |at| format!("read {}", ago(now.since(at))),
-    );
-    let _ = writeln!(out, "  {name:<11} {}, {age} ({about})", row.state);
-    if let Some(since) = row.blocked_since {
-        let _ = writeln!(
-            out,
-            "    A request sent {} has no answer yet.",
-            ago(now.since(since))
-        );
-    }
-    if !row.error.is_empty() {
-        let _ = writeln!(out, "    {}", row.error);
-    }
+    let _ = write!(out, "  {name:<11} {}", row.describe(about, now));
 }
 
 /// Writes how to give access to devices that cannot be opened.

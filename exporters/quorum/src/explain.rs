@@ -380,17 +380,7 @@ fn sources(shared: &Shared, now: Timestamp, out: &mut String) {
         } else {
             row.item.clone()
         };
-        let age = row
-            .last_success
-            .map_or_else(|| "never".to_owned(), |at| ago(now.since(at)));
-        let _ = writeln!(
-            out,
-            "  {}  {}, last read {age} ({item})",
-            row.source, row.state
-        );
-        if !row.error.is_empty() {
-            let _ = writeln!(out, "      {}", row.error);
-        }
+        let _ = write!(out, "  {}  {}", row.source, row.describe(&item, now));
     }
     failed_exporters(shared, out);
 }
@@ -408,13 +398,13 @@ fn failed_exporters(shared: &Shared, out: &mut String) {
         match report {
             Err(failure) => drop(writeln!(
                 out,
-                "      {}",
+                "    {}",
                 gjallarhorn_service::failure::chain(failure)
             )),
             Ok(report) if report.cluster != shared.config.cluster => {
                 let _ = writeln!(
                     out,
-                    "      the exporter at {url} belongs to another cluster: {}",
+                    "    the exporter at {url} belongs to another cluster: {}",
                     report.cluster
                 );
             }

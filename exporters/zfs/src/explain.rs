@@ -6,9 +6,9 @@ mod disks;
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::health::SourceReport;
 use gjallarhorn_service::text::{ago, bytes, listed, span};
+use gjallarhorn_service::{FailureKind, Timestamp};
 use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
 use gjallarhorn_zfs::parse::model::{Condition, Pool, ScanResult, Vdev};
 use gjallarhorn_zfs::parse::redundancy;
@@ -125,25 +125,8 @@ fn report_row(zfs: &Zfs, name: &str, rows: &[SourceReport], now: Timestamp, out:
         let _ = writeln!(out, "  report      not asked yet ({source})");
         return;
     };
-    let age = row
-        .last_success
-        .map_or_else(|| "never".to_owned(), |at| ago(now.since(at)));
-    let _ = writeln!(
-        out,
-        "  report      {}, last read {age} ({source})",
-        row.state
-    );
-    if let Some(since) = row.blocked_since {
-        let _ = writeln!(
-            out,
-            "    A request sent {} has no answer yet: the device or the pool hangs.",
-            ago(now.since(since))
-        );
-    }
-    if !row.error.is_empty() {
-        let _ = writeln!(out, "    {}", row.error);
-    }
-    if row.state == "denied" {
+    let _ = write!(out, "  report      {}", row.describe(&source, now));
+    if row.failure() == Some(FailureKind::Denied) {
         let _ = writeln!(out, "    {GRANT}");
     }
     if row

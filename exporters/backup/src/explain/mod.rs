@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 use gjallarhorn_service::health::SourceReport;
-use gjallarhorn_service::text::{ago, span};
+use gjallarhorn_service::text::ago;
 use gjallarhorn_service::{FailureKind, Timestamp, lock};
 
 use crate::model::{AssetCopy, Ended, Needed, Place, Record, asset, utc};
@@ -292,11 +292,10 @@ impl<'r> Row<'r> {
         let row = row.as_ref().filter(|row| row.state != "ok");
         let is_away =
             state.has_backups() && row.is_some_and(|row| row.state == FailureKind::Absent.word());
-        let error = row.map(|row| match (row.error.as_str(), row.blocked_since) {
-            ("", Some(since)) => format!("it has not answered for {}", span(now.since(since))),
-            ("", None) if read.is_none() => "it has not answered yet".to_owned(),
-            ("", None) => row.state.to_owned(),
-            (error, _) => error.to_owned(),
+        let error = row.map(|row| match row.problem(now) {
+            Some(problem) => problem,
+            None if read.is_none() => "it has not answered yet".to_owned(),
+            None => row.state.to_owned(),
         });
         let condition = Condition::of(&state, error.is_some() && !is_away, is_away, now);
         Row {

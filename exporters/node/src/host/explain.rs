@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use gjallarhorn_service::Timestamp;
-use gjallarhorn_service::health::SourceReport;
+use gjallarhorn_service::health::{SourceReport, problems};
 use gjallarhorn_service::text::{ago, bytes};
 
 use super::disks::Disk;
@@ -77,9 +77,7 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
     if let Some((taken, cards)) = &readings.cards {
         section("Network", *taken, cards.iter().map(card).collect());
     }
-    for row in health.iter().filter(|row| !row.error.is_empty()) {
-        let _ = write!(out, "\nCannot read {}:\n  {}\n", row.source, row.error);
-    }
+    out.push_str(&problems(health, now));
     out.trim_start().to_owned()
 }
 

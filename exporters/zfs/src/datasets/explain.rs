@@ -150,10 +150,10 @@ pub(crate) fn explain(zfs: &Context<'_>, pool: &str, now: Timestamp, out: &mut S
         .health(now)
         .into_iter()
         .find(|row| row.source == SOURCE && row.item == pool);
-    let failed = failed
-        .filter(|row| row.state != "ok")
-        .map(|row| format!("    {}: {}\n", row.state, row.error));
-    let failed = failed.unwrap_or_default();
+    let failed = match failed.and_then(|row| row.problem(now)) {
+        Some(problem) => format!("    {problem}\n"),
+        None => String::new(),
+    };
     let _ = match lock(&zfs.datasets.summaries).get(pool) {
         Some(Summary {
             taken,

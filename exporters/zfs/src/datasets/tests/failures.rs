@@ -54,7 +54,8 @@ fn a_listing_that_hangs_leaves_the_status_and_its_old_samples_expire() {
     assert_eq!(samples(&page, "zfs_pool_redundancy_remaining").len(), 2);
     let text = explained(&stage, 360);
     assert!(
-        text.starts_with("  datasets    unknown, last read 6 min ago\n    timeout: "),
+        text.starts_with("  datasets    unknown, last read 6 min ago\n    ")
+            && text.contains(": timeout"),
         "{text}"
     );
 }
