@@ -7,13 +7,14 @@
 )]
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    DeliveryId, Engine, Labels, Limits, Next, Outcome, Reaction, ReactionChange, Scrape, Severity,
-    TargetName, Timestamp, Webhook, Zone,
+    DeliveryId, Engine, Labels, Limits, Next, Outcome, Policy, Reaction, ReactionChange, Scrape,
+    Severity, TargetName, Timestamp, Webhook, Zone,
 };
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_router::config::{Config, policy};
@@ -107,6 +108,21 @@ pub struct Phone {
     webhooks: u64,
 }
 
+/// The router's policy for one phone. Some tests start hundreds, and its inhibit rules take long
+/// to parse.
+fn usual_policy() -> Result<Policy> {
+    static POLICY: OnceLock<Policy> = OnceLock::new();
+    if let Some(known) = POLICY.get() {
+        return Ok(known.clone());
+    }
+    let config: Config = parse(
+        "router.yaml",
+        "preview: false\ndiscord: {phone: {webhook_url_file: /url}}\n",
+    )?;
+    let made = policy(&config, Zone::default())?;
+    Ok(POLICY.get_or_init(|| made).clone())
+}
+
 impl Phone {
     /// With the shipped `alertmanager.yml`. The simulation starts at this hour of the day.
     ///
@@ -122,11 +138,7 @@ impl Phone {
     /// # Errors
     /// When its route lacks a setting, or the router refuses its own configuration.
     pub fn behind(alertmanager: &str, hour: u64) -> Result<Self> {
-        let config: Config = parse(
-            "router.yaml",
-            "preview: false\ndiscord: {phone: {webhook_url_file: /url}}\n",
-        )?;
-        let mut engine = Engine::new(policy(&config, Zone::default())?);
+        let mut engine = Engine::new(usual_policy()?);
         engine.apply_event(time(MIDNIGHT - 86_400), &engine.event_for_policy());
         let start = MIDNIGHT + hour * 3600;
         Ok(Self {

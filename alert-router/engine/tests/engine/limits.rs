@@ -43,12 +43,14 @@ const HOSTILE: [&str; 30] = [
 ];
 
 fn text() -> impl Strategy<Value = String> {
+    // As a strategy, a plain string would parse its pattern again for each value.
+    let like = |pattern| prop::string::string_regex(pattern).unwrap();
     let part = prop_oneof![
         3 => prop::sample::select(HOSTILE.to_vec()).prop_map(str::to_owned),
-        2 => "\\PC{0,12}",
-        1 => any::<String>(),
-        2 => "[a-z]{1,8}[ ,.:(]{0,2}",
-        1 => "[a-zü🔴]{0,400}",
+        2 => like("\\PC{0,12}"),
+        1 => like("\\PC*"),
+        2 => like("[a-z]{1,8}[ ,.:(]{0,2}"),
+        1 => like("[a-zü🔴]{0,400}"),
     ];
     prop::collection::vec(part, 0..6).prop_map(|parts| parts.concat())
 }

@@ -1,13 +1,37 @@
 //! What a shell keeps on disk: every event, now and then a checkpoint.
 
+use std::collections::BTreeMap;
+
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{Decision, Engine, GroupId, Policy, Timestamp};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 pub(super) struct Journal {
     pub(super) engine: Engine,
     policy: Policy,
     events: Vec<(Timestamp, Event)>,
     checkpoint: Option<(usize, Vec<u8>)>,
+    /// After so many events the bounds were last checked.
+    checked: usize,
+}
+
+/// The part of a checkpoint that has bounds.
+#[derive(Deserialize)]
+struct Sizes {
+    state: State,
+}
+
+#[derive(Deserialize)]
+struct State {
+    groups: BTreeMap<String, Group>,
+}
+
+#[derive(Deserialize)]
+struct Group {
+    source: String,
+    alerts: Vec<IgnoredAny>,
+    timeline: Vec<IgnoredAny>,
 }
 
 impl Journal {
@@ -17,6 +41,7 @@ impl Journal {
             policy,
             events: Vec::new(),
             checkpoint: None,
+            checked: 0,
         }
     }
 
@@ -96,18 +121,20 @@ impl Journal {
         things
     }
 
-    pub(super) fn check_bounds(&self) {
-        let state: serde_json::Value = serde_json::from_slice(&self.engine.checkpoint()).unwrap();
-        let groups = state["state"]["groups"].as_object().unwrap();
+    pub(super) fn check_bounds(&mut self) {
+        // Only an event changes the engine, and a checkpoint takes longer than most steps.
+        if self.checked == self.events.len() {
+            return;
+        }
+        self.checked = self.events.len();
+        let Sizes { state } = serde_json::from_slice(&self.engine.checkpoint()).unwrap();
+        let groups = || state.groups.values();
         // The router's own notices (full, a target stopped, …) have places of their own.
-        let foreign = groups
-            .values()
-            .filter(|group| group["source"] != "alert router")
-            .count();
+        let foreign = groups().filter(|one| one.source != "alert router").count();
         assert!(foreign <= self.policy.bounds.groups, "{foreign} groups");
-        for group in groups.values() {
-            assert!(group["alerts"].as_array().unwrap().len() <= self.policy.bounds.alerts);
-            assert!(group["timeline"].as_array().unwrap().len() <= self.policy.bounds.timeline);
+        for group in groups() {
+            assert!(group.alerts.len() <= self.policy.bounds.alerts);
+            assert!(group.timeline.len() <= self.policy.bounds.timeline);
         }
     }
 }

@@ -244,10 +244,13 @@ impl House {
     }
 
     fn wait(&mut self, minutes: u64) {
-        for _ in 0..minutes * 2 {
+        for tick in 0..minutes * 2 {
             self.now = self.now.after(TICK);
-            for alert in Vec::from_iter(self.firing.keys().copied()) {
-                self.alertmanager.receive(self.alert(alert), self.now);
+            // Prometheus sends a firing alert once a minute.
+            if tick % 2 == 0 {
+                for alert in Vec::from_iter(self.firing.keys().copied()) {
+                    self.alertmanager.receive(self.alert(alert), self.now);
+                }
             }
             let mut webhooks = self.alertmanager.flush(self.now);
             // What the comparison with Alertmanager's API finds.

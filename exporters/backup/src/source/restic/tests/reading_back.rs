@@ -17,6 +17,8 @@ pub(super) struct House {
     size: Option<u64>,
     /// Whether `covers` names them.
     pub(super) is_declared: bool,
+    /// The paths of further claims.
+    pub(super) others: Vec<String>,
 }
 
 pub(super) fn hour(hour: i64) -> Timestamp {
@@ -33,6 +35,7 @@ impl House {
             folder,
             size: None,
             is_declared: false,
+            others: Vec::new(),
         };
         house.backup(hour(0), house.memory.tree(files));
         house
@@ -70,14 +73,12 @@ impl House {
             size: self.size,
             ..WantedFolder::default()
         };
-        let (folders, boundaries) = (
-            ["/srv/a", "/srv/b"].map(folder).into(),
-            ["/srv/a/child".to_owned()].into(),
-        );
+        let others = self.others.iter().map(String::as_str);
+        let paths = ["/srv/a", "/srv/b"].into_iter().chain(others);
         let wanted = Wanted {
             host: "odin".to_owned(),
-            folders,
-            boundaries,
+            folders: paths.map(folder).collect(),
+            boundaries: ["/srv/a/child".to_owned()].into(),
         };
         self.memory.requests();
         self.source.look_for(&|| wanted.clone());

@@ -68,23 +68,44 @@ fn a_walk_goes_on_in_a_newer_snapshot_and_has_the_time_of_the_older() {
     assert_eq!(checked, Some((400, Some(hour(0).as_second()))));
 }
 
+/// The tree of a folder whose subfolders all have the same content.
+fn folder(house: &House, names: impl IntoIterator<Item = String>, content: Id) -> Id {
+    let node = |name| json!({"name": name, "type": "dir", "subtree": content});
+    let nodes = Vec::from_iter(names.into_iter().map(node));
+    let tree = json!({"nodes": nodes}).to_string();
+    house.memory.blob("tree", &tree)
+}
+
 #[test]
 fn folders_that_have_no_room_in_memory_are_found_again() {
     let mut house = House::new(&BOTH);
+    // The walks of all claims share the room. With a hundred, each has room for 160 folders.
+    let others = Vec::from_iter((1..100).map(|one| format!("claim-{one:02}")));
+    house.others = Vec::from_iter(others.iter().map(|name| format!("/srv/{name}")));
     let leaf = house.memory.tree(&["cat"]);
-    let folder = |names: &mut dyn Iterator<Item = String>, tree: Id| {
-        let nodes =
-            Vec::from_iter(names.map(|name| json!({"name": name, "type": "dir", "subtree": tree})));
-        house
-            .memory
-            .blob("tree", &json!({"nodes": nodes}).to_string())
-    };
-    // This tree is also longer than one piece of a request.
-    let wide = folder(&mut (0..9000).map(|one| format!("{one:0>200}")), leaf);
-    let srv = folder(&mut ["a".to_owned()].into_iter(), wide);
-    house.backup(hour(1), folder(&mut ["srv".to_owned()].into_iter(), srv));
+    let wide = folder(&house, (0..400).map(|one| format!("{one:03}")), leaf);
+    let node = |name: &str, tree| json!({"name": name, "type": "dir", "subtree": tree});
+    let mut nodes = vec![node("a", wide)];
+    nodes.extend(others.iter().map(|name| node(name, leaf)));
+    let srv = house
+        .memory
+        .blob("tree", &json!({"nodes": nodes}).to_string());
+    house.backup(hour(1), folder(&house, ["srv".to_owned()], srv));
     let checked = house.read(1).contents[0].1["/srv/a"];
-    assert_eq!((checked.presence, checked.bytes), (Stored, Some(27_000)));
+    assert_eq!((checked.presence, checked.bytes), (Stored, Some(1200)));
+}
+
+#[test]
+fn a_tree_that_is_longer_than_one_request_is_read_to_its_end() {
+    let mut house = House::new(&BOTH);
+    let leaf = house.memory.tree(&["cat"]);
+    let node = |name| json!({"name": name, "type": "dir", "subtree": leaf});
+    let gap = " ".repeat((2 << 20) + 100);
+    let long = format!(r#"{{"nodes":[{},{gap}{}]}}"#, node("first"), node("last"));
+    let srv = folder(&house, ["a".to_owned()], house.memory.blob("tree", &long));
+    house.backup(hour(1), folder(&house, ["srv".to_owned()], srv));
+    let checked = house.read(1).contents[0].1["/srv/a"];
+    assert_eq!((checked.presence, checked.bytes), (Stored, Some(6)));
 }
 
 /// `restic repair index` takes the entries of a lost pack out of the index.
