@@ -161,7 +161,8 @@ prometheus() { # RESEND
 compile() {
   [ -z "${GJALLARHORN_PROGRAMS:-}" ] || return 0
   say "Compiling the exporter and the router. The first time this takes some minutes."
-  cargo build --locked -p gjallarhorn-exporter -p gjallarhorn-router
+  # With -p, cargo would select other features than `make test`, and compile their crates again.
+  cargo build --locked --workspace --bin gjallarhorn-exporter --bin gjallarhorn-router
 }
 
 # Checks that all ports are free, and creates the folders.
