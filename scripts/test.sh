@@ -12,10 +12,9 @@ tests=(cargo test --locked --workspace --no-fail-fast)
 
 "${tests[@]}" --no-run
 # Cargo runs one test program after the other, and many tests spend most of their time waiting. So four groups run in parallel.
-# The tests of the engine never wait. They have a low priority, so that they do not delay the others.
 "${tests[@]}" --test 'm*' >"$output/suite" 2>&1 &
 suite=$!
-nice "${tests[@]}" --test 'e*' >"$output/engine" 2>&1 &
+"${tests[@]}" --test 'e*' >"$output/engine" 2>&1 &
 engine=$!
 "${tests[@]}" --test '[!em]*' >"$output/others" 2>&1 &
 others=$!
