@@ -119,7 +119,7 @@ fn build_programs() -> Result<()> {
 
 /// Runs a command that calls `cargo build`, with the profile of this test.
 fn build(command: &mut Command) -> Result<()> {
-    if !cfg!(debug_assertions) {
+    if target()?.ends_with("release") {
         command.arg("--release");
     }
     // Cargo sets these variables for a test. The build script of ring would see a change, and ring
