@@ -41,6 +41,12 @@ fn check_advises_setup_for_what_has_changed_and_setup_corrects_it() -> Result<()
     const CHECK: &str = "gjallarhorn-router check; true";
     const SETUP: &str = "gjallarhorn-router setup --yes";
     let home = follow_the_readme("trixie")?;
+    let stop = format!("systemctl stop prometheus-alertmanager; {CHECK}");
+    let said = home.first().shell(&stop)?;
+    ensure!(
+        said.contains("failed") && !said.contains("old webhook"),
+        "{said}"
+    );
     // An upgrade has replaced Alertmanager's file, and DHCP has given another address.
     home.first().shell(&format!(
         "cd /etc/prometheus; cp alertmanager.yml.dpkg-dist alertmanager.yml

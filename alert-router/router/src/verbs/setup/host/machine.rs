@@ -116,6 +116,10 @@ pub(in crate::verbs) fn outdated(config_file: &Path, config: &Config) -> Result<
             .push("this machine does not watch itself: its exporter is not scraped".to_owned());
     }
     let alertmanager = Daemon::find(&ALERTMANAGER, config);
+    // Only its process shows where its files are, and which group must be able to read them.
+    if alertmanager.unit.pid.is_none() {
+        return Ok(sentences);
+    }
     let text = disk::read(&alertmanager.file)?.unwrap_or_default();
     let copies = Direct::of(config, None, &alertmanager)?.files(&text, &alertmanager)?;
     if copies.iter().any(File::is_needed) {
