@@ -30,8 +30,8 @@ const WITHOUT_RULES: Duration = Duration::from_secs(3 * 60);
 const BEFORE_RULES: Duration = Duration::from_secs(7 * 60);
 
 /// What to do if the Watchdog alert does not fire.
-const LOAD_RULES: &str = "Run `gjallarhorn-router check`. vmalert needs the plain rules. With the operator, the rules \
-                          need the label of its `ruleSelector`: `monitoring.labels` in the chart";
+const LOAD_RULES: &str = "Run `sudo gjallarhorn-router check`. vmalert needs the plain rules. With the operator, the \
+                          rules need the label of its `ruleSelector`: `monitoring.labels` in the chart";
 
 /// `silent_for` is `None` if the expected Watchdog alert has never arrived.
 fn sender_silent(
@@ -45,17 +45,17 @@ fn sender_silent(
     let (summary, action) = match (cause, silent_for) {
         (Some(ChainBreak::AlertmanagerDown), _) => (
             known("Alertmanager does not answer, no alert can reach you. Check that it runs"),
-            "On its host: `systemctl status prometheus-alertmanager`. If it runs, correct `alertmanagers` in the router's configuration",
+            "On its host: `systemctl status prometheus-alertmanager`. Start it if it has stopped. If it runs, correct `alertmanagers` in the router's configuration",
         ),
         (Some(ChainBreak::PrometheusDown), _) => (
             known("Prometheus does not answer, nothing is watched. Check that it runs"),
-            "On its host: `systemctl status prometheus`. A full disk is the usual cause: `df -h`",
+            "On its host: `systemctl status prometheus`. Start it if it has stopped. A full disk is the usual cause: `df -h`",
         ),
         (Some(ChainBreak::NotForwarded), _) => (
             known(
                 "alerts of Prometheus do not get to Alertmanager. Check alerting in prometheus.yml",
             ),
-            "Run `gjallarhorn-router check`, which prints the lines for prometheus.yml",
+            "Run `sudo gjallarhorn-router check`, which prints the lines for prometheus.yml",
         ),
         (Some(ChainBreak::NoRules), _) => (
             known(
@@ -67,7 +67,7 @@ fn sender_silent(
             known(
                 "Alertmanager gets no Watchdog alert, nothing is watched. Check Prometheus and its rules",
             ),
-            "Check that Prometheus runs. Then run `gjallarhorn-router check` with its URL",
+            "Check that Prometheus runs. Then run `sudo gjallarhorn-router check` with its URL",
         ),
         (None, Some(time)) => (
             format!(

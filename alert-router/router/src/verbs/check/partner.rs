@@ -57,7 +57,7 @@ fn compare(config: &Config, partner: &Partner, body: &Body) -> Vec<Finding> {
         Some(false) => Some(Finding::new(
             format!("{name} does not see this router, so messages may come twice"),
             format!(
-                "Start this router. If it runs, see what `gjallarhorn-router check` says on {name}."
+                "Start this router. If it runs, see what `sudo gjallarhorn-router check` says on {name}."
             ),
         )),
         None => Some(Finding::not_checked(format!(
