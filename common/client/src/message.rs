@@ -136,7 +136,11 @@ impl Peer {
         let tls = match uri.scheme_str() {
             Some("https") => true,
             Some("http") => false,
-            _ => return Err(Error::unusable("the URL must begin with https://")),
+            _ => {
+                return Err(Error::unusable(
+                    "the URL must begin with http:// or https://",
+                ));
+            }
         };
         let authority = uri
             .authority()
@@ -215,7 +219,7 @@ mod tests {
         assert_eq!(shown("http://[::1]:80/"), "[::1] ::1 80");
         assert_eq!(
             shown("ftp://peer/secret"),
-            "unusable: the URL must begin with https://"
+            "unusable: the URL must begin with http:// or https://"
         );
         assert!(shown("https://user:secret@peer/").starts_with("unusable: a user name"));
     }
