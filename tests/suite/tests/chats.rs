@@ -278,6 +278,10 @@ fn a_list_that_does_not_arrive_is_sent_again_but_not_for_ever() -> Result<()> {
         let wired = Wired::start(TELEGRAM, "")?;
         (0..failures).for_each(|_| wired.chat.fail_next("sendDocument", Fault::Proxy(502)));
         wired.send(&many)?;
+        // A page on which nothing waits does not show that the last attempt was made.
+        until("three messages", DEFAULT_TIMEOUT, || {
+            (wired.chat.messages().len() >= 3).then_some(())
+        })?;
         wired.wait_for_page("/", "takes messages</span></td><td data-name=\"Waiting\">0")?;
         wired.wait_for_page(
             "/v1/ledger",
