@@ -15,7 +15,7 @@ use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::source::kernel;
 
-use crate::config::Config;
+pub use crate::config::Config;
 use crate::coverage::Coverage;
 use crate::explain;
 pub use crate::families::TABLE;
