@@ -13,6 +13,7 @@ mod saved_state;
 #[cfg(test)]
 mod tests;
 
+use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -74,8 +75,9 @@ pub(crate) struct Shared {
     state: StateStore,
     assessment: Mutex<Option<Arc<Assessment>>>,
     on_demand: OnDemandPolls,
-    /// Held while a stop is being approved.
-    approving: tokio::sync::Mutex<()>,
+    /// Held while a stop is being approved. It guards no data, and the released [`Quorum`] is
+    /// unwind safe.
+    approving: AssertUnwindSafe<tokio::sync::Mutex<()>>,
 }
 
 impl Quorum {
@@ -128,7 +130,7 @@ impl Quorum {
             state,
             assessment: Mutex::default(),
             on_demand: OnDemandPolls::new(&polls),
-            approving: tokio::sync::Mutex::default(),
+            approving: AssertUnwindSafe::default(),
         };
         Ok(Quorum {
             shared: Arc::new(shared),
