@@ -1,5 +1,7 @@
 # Each verb is one script; `make help` lists them.
 .PHONY: help run demo test test-system prove bench lint docs pictures deb images sbom package push release
+# The last line of `make push` is the version, also when `make prove` calls it.
+MAKEFLAGS += --no-print-directory
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /\1	/p' Makefile | expand -t 14
