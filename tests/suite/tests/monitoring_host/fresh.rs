@@ -41,8 +41,8 @@ fn check_advises_setup_for_what_has_changed_and_setup_corrects_it() -> Result<()
     const CHECK: &str = "gjallarhorn-router check; true";
     const SETUP: &str = "gjallarhorn-router setup --yes";
     let home = follow_the_readme("trixie")?;
-    let stop = format!("systemctl stop prometheus-alertmanager; {CHECK}");
-    let said = home.first().shell(&stop)?;
+    let stop = "systemctl stop prometheus-alertmanager; ! gjallarhorn-router check";
+    let said = home.first().shell(stop)?;
     ensure!(
         said.contains("failed") && !said.contains("old webhook"),
         "{said}"
