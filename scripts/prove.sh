@@ -292,7 +292,7 @@ needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_r
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
 needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
 needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::flux::/)' AT_ONCE=2
-needs=./.git release_step 'a release in a registry and an apt source' from_release e6493dbe 'test(/^releases::publishing::/)'
+needs=./.git release_step 'a release in a registry and an apt source' from_release 1e0acaff 'test(/^releases::publishing::/)'
 needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
