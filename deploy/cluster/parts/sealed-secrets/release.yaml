@@ -1,7 +1,7 @@
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: HelmRepository
 metadata: {name: sealed-secrets, namespace: kube-system}
-spec: {url: "https://bitnami-labs.github.io/sealed-secrets", interval: 24h}
+spec: {url: "https://bitnami.github.io/sealed-secrets", interval: 24h}
 ---
 apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
