@@ -5,7 +5,7 @@
 export CARGO_TERM_COLOR=never
 # Backtraces would hide the error messages in a long log.
 export RUST_BACKTRACE=0
-scripts/setup.sh root conda build peers restic guest dqlite browser
+scripts/setup.sh root conda build peers restic guest dqlite browser push
 rm -rf .state/test
 mkdir -p .state/test
 
@@ -25,6 +25,11 @@ rules() {
 
 charts() {
   deploy/helm/test.sh && deploy/kustomize/render.sh --check && deploy/cluster/test.sh
+}
+
+addresses() {
+  local tools
+  tools=$(tests/rig/peers/manifests.sh) && "$tools/python/bin/python" scripts/addresses_test.py
 }
 
 # Runs steps while others run, with the lowest priority. `joined` waits for them and shows their output.
@@ -47,6 +52,7 @@ images() {
 checks() {
   step charts charts
   step rules rules
+  step addresses addresses
 }
 
 beside images
