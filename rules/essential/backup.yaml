@@ -644,7 +644,7 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
+        Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.
         {{- else -}}
         Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
       condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
@@ -1267,7 +1267,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
+      action: Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none, the runbook says how to mark it.
       condition: backup_data_state{state="dropped"} == 1
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -1289,7 +1289,7 @@ groups:
       alert_id: ''
       severity: info
     annotations:
-      action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
+      action: Add it to a backup. If it needs none, the runbook says how to mark it.
       condition: backup_data_state{state="none"} == 1
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

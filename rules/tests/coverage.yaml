@@ -29,8 +29,7 @@ tests:
               summary: "odin: claim media/jellyfin has no backup, Velero skips hostPath volumes"
               over: "odin: claim media/jellyfin, backup alert cleared"
               action: &missing_action >-
-                Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set
-                gjallarhorn:backup=none DATASET`.
+                Add it to a backup. If it needs none, the runbook says how to mark it.
               description: &missing_description >-
                 This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes,
                 the default storage of MicroK8s. You are told only once.
@@ -87,8 +86,7 @@ tests:
               summary: "odin: claim web/db is no longer backed up, Velero skips hostPath volumes"
               over: "odin: claim web/db, backup alert cleared"
               action: >-
-                Include it again in its backup (target cluster). If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
-                or `sudo zfs set gjallarhorn:backup=none DATASET`.
+                Include it again in its backup (target cluster). If it needs none, the runbook says how to mark it.
               description: >-
                 It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
               condition: 'backup_data_state{state="dropped"} == 1'

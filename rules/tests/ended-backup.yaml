@@ -205,7 +205,7 @@ tests:
               summary: "tank: no snapshot of mail, expected for 3 days. Does the job include it?"
               over: "tank: mail, missing backup alert cleared"
               action: &neversucceeded_action >-
-                Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
+                Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.
               description: &neversucceeded_description >-
                 This backup is in the exporter's configuration, and not one good copy of it was found.
               condition: 'backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()'

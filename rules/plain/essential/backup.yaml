@@ -59,7 +59,7 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
+        Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.
         {{- else -}}
         Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
       description: This backup is in the exporter's configuration, and not one good copy of it was found.
@@ -374,7 +374,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
+      action: Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none, the runbook says how to mark it.
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
       over: '{{ stripPort $labels.instance }}: {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}, backup alert cleared'
       runbook_url: /runbooks/BackupDataDropped
@@ -393,7 +393,7 @@ groups:
     labels:
       severity: info
     annotations:
-      action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.'
+      action: Add it to a backup. If it needs none, the runbook says how to mark it.
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
       over: '{{ stripPort $labels.instance }}: {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}, backup alert cleared'
       runbook_url: /runbooks/BackupMissing

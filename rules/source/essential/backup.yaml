@@ -168,7 +168,7 @@ groups:
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}missing backup alert cleared
           action: >-
             {{ if ${is_zfs} -}}
-            Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.
+            Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.
             {{- else -}}
             Start the backup by hand and read its output. Then compare the place it writes to with
             `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
@@ -644,8 +644,8 @@ groups:
         {{- else if eq $labels.reason "part" }}its backup is partial or failed
         {{- else if eq $labels.reason "not-replicated" }}it is not replicated with its parent
         {{- else }}no watched backup includes it{{ end }}
-      mark_as_scratch: >-
-        If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none DATASET`.
+      # No command: children inherit the mark of a dataset, and only the runbook has room for the guard against that.
+      mark_as_scratch: If it needs none, the runbook says how to mark it.
     rules:
       - alert: BackupDataDropped
         # What else has the same cause fires earlier, and explains it: that is why it waits an hour more after a schedule was removed.

@@ -165,7 +165,7 @@ fn five_are_one_message_and_a_sixth_is_the_next() -> Result<()> {
     }
     assert!(
         five.text.contains("default storage of MicroK8s")
-            && five.text.contains("gjallarhorn:backup=none")
+            && five.text.contains("the runbook says how to mark it")
     );
     assert!(!five.text.contains("tank/home") && !five.rings && !sixth.rings);
     assert_eq!(

@@ -3075,7 +3075,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `sudo zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
           condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds
             < time()
           description: This backup is in the exporter's configuration, and not one good
@@ -3424,9 +3424,8 @@ spec:
           severity: warning
       - alert: BackupDataDropped
         annotations:
-          action: 'Include it again in its backup{{with $labels.target}} (target {{.}}){{end}}.
-            If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
-            or `sudo zfs set gjallarhorn:backup=none DATASET`.'
+          action: Include it again in its backup{{with $labels.target}} (target {{.}}){{end}}.
+            If it needs none, the runbook says how to mark it.
           condition: backup_data_state{state="dropped"} == 1
           description: It had a copy, and the newest backups lack it. Its last copy is lost
             when the older backups expire.
@@ -3447,9 +3446,7 @@ spec:
           severity: warning
       - alert: BackupMissing
         annotations:
-          action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate
-            pvc NAME gjallarhorn/backup=none`, or `sudo zfs set gjallarhorn:backup=none
-            DATASET`.'
+          action: Add it to a backup. If it needs none, the runbook says how to mark it.
           condition: backup_data_state{state="none"} == 1
           description: This data is lost if its disk or pool fails. Snapshots on the same
             pool are no backup, and Velero skips hostPath volumes, the default storage of

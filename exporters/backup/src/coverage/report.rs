@@ -229,7 +229,10 @@ pub(super) fn table(rows: &[Row], now: i64) -> String {
         .iter()
         .any(|row| matches!(row.state, State::None | State::Dropped))
     {
-        out.push_str("  If data needs no backup: zfs set gjallarhorn:backup=none DATASET, or kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none\n");
+        // No command: children inherit the mark of a dataset, and the manual guards against that.
+        out.push_str(
+            "  If data needs no backup, mark it as docs/backup/coverage.md in the manual says.\n",
+        );
     }
     out
 }

@@ -127,8 +127,7 @@ fn a_plain_rule_needs_no_recorded_series() -> Result<()> {
     let plain = groups_below(&checkout().join("rules/plain"))?;
     assert_eq!(names(&plain), names(&groups_in(&checkout())?));
     for rule in plain.iter().flat_map(rules_of) {
-        // That one is a property of ZFS.
-        let text = rule.to_string().replace("gjallarhorn:backup", "");
+        let text = rule.to_string();
         assert!(
             rule["alert"].is_string() && !text.contains("gjallarhorn:"),
             "{rule}"

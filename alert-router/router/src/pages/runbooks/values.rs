@@ -42,7 +42,7 @@ const VALUES: [(&str, &str, Source); 26] = [
         "POOL DISK",
         Guid,
     ),
-    ("BackupMissing BackupDataDropped", "DATASET", Dataset),
+    ("BackupMissing", "DATASET", Dataset),
     (UNCOVERED, "NAMESPACE", Claim(0)),
     (UNCOVERED, "NAME", Claim(1)),
     ("BackupVerifyOverdue", "--target NAME", Label("target")),
