@@ -19,14 +19,13 @@ const HASH: &str = "$2y$10$abcdefghijklmnopqrstuuuxvkI.bv8zQF4L5hMGC3sj1GrLs.XsC
 fn one_file_protects_our_exporter_and_that_of_prometheus() -> Result<()> {
     let folder = temporary()?;
     let page = read(&checkout().join("docs/tls.md"))?;
-    for command in
-        section(&page, "## Certificates").context("docs/tls.md has no commands for certificates")?
-    {
-        Program::new("openssl", "sh")
-            .args(["-c", command])
-            .within(folder.path())
-            .run(DEFAULT_TIMEOUT)?;
-    }
+    let commands = section(&page, "## Certificates")
+        .context("docs/tls.md has no commands for certificates")?
+        .join("\n");
+    Program::new("openssl", "sh")
+        .args(["-ec", &format!("{commands}\ncp odin.* ../ca.pem ~")])
+        .env("HOME", folder.path())
+        .run(DEFAULT_TIMEOUT)?;
     let mut blocks = page
         .split("```yaml\n")
         .skip(1)

@@ -123,6 +123,8 @@ impl House {
             bail!("the section has no commands");
         };
         let before = self.status()?;
+        // A host that was rebuilt before still has that archive.
+        self.monitor().shell("rm -f *.tar.gz")?;
         types(self.monitor(), save, &[])?;
         let saved = self
             .monitor()
@@ -134,7 +136,8 @@ impl House {
         self.monitor()
             .shell(&format!("echo {content} | base64 -d >{name}"))?;
         for command in restore {
-            types(self.monitor(), command, &[])?;
+            let command = command.replace("gjallarhorn-DATE.tar.gz", name);
+            types(self.monitor(), &command, &[])?;
         }
         // Prometheus scrapes each host within this time.
         pause(30)?;

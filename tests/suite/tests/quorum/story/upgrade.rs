@@ -35,7 +35,7 @@ pub(super) fn run(
     let folder = temporary()?;
     std::fs::write(folder.path().join("timeout"), "15m")?;
     let script = format!(
-        "cd '{}'; touch token; curl() {{ echo \"$*\"; }}
+        "cd '{}'; HOME=$PWD; touch gjallarhorn-token; curl() {{ echo \"$*\"; }}
          ssh() {{ echo \"refresh of $2\"; until [ -e $2 ]; do sleep 0.2; done; }}
          for node in {nodes}{body}",
         folder.path().display()
