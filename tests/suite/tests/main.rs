@@ -4,6 +4,7 @@
 //! `.config/nextest.toml` divides those between `make test-system` and `make prove`.
 
 mod actions;
+mod advice;
 mod alert_page;
 mod alert_settings;
 mod another_subject;
