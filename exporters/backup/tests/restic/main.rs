@@ -299,7 +299,7 @@ fn everything_is_as_restic_lists_it() {
         }
         let denied = chain(&repository.read("third", now).unwrap_err());
         assert!(
-            denied.contains("denied: no key of the repository has the password in"),
+            denied.contains("denied: no key of the repository has the password"),
             "{denied}"
         );
         assert!(

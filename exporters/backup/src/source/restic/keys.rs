@@ -23,11 +23,21 @@ struct Attempt {
     files: Vec<(String, Id)>,
 }
 
+/// The master key, and the key file that gave it.
+#[derive(Clone)]
+struct Found {
+    key: Key,
+    name: String,
+    hash: Id,
+    /// The names of all key files at that time.
+    listed: Vec<String>,
+}
+
 pub(super) struct Keys {
     password_file: SecretFile,
     location: String,
-    /// The master key, once a password gave it, and the name and the hash of its key file.
-    found: Option<(Key, String, Id)>,
+    /// `None` until a password gave it.
+    found: Option<Found>,
     /// The last attempt to find the key, if it failed, and why: the same would fail again.
     refused: Option<(Attempt, String)>,
 }
@@ -43,7 +53,7 @@ impl Keys {
     }
 
     pub(super) fn known(&self) -> Option<&Key> {
-        self.found.as_ref().map(|(key, ..)| key)
+        self.found.as_ref().map(|found| &found.key)
     }
 
     pub(super) fn forget(&mut self) {
@@ -57,26 +67,35 @@ impl Keys {
         }
     }
 
-    /// Why restic cannot open the repository, although the master key is known here.
+    /// Why restic cannot open the repository, although the master key is known here. After a new
+    /// password it fails as `denied`, and so does each reading until the exporter has that password.
     pub(super) fn fault(&mut self, store: &mut dyn Store) -> Result<Option<String>, Failure> {
-        let Some((key, name, hash)) = self.found.clone() else {
+        let Some(found) = self.found.clone() else {
             return Ok(None);
         };
-        if key.decrypt(&read(store, "config")?).is_none() {
+        if found.key.decrypt(&read(store, "config")?).is_none() {
             return Ok(Some("config is damaged or gone".to_owned()));
         }
-        if Id::of(&read(store, &format!("keys/{name}"))?) == hash {
+        let file = format!("keys/{}", found.name);
+        if Id::of(&read(store, &file)?) == found.hash {
             return Ok(None);
         }
         // `restic key passwd` replaces the file, and the new password may be here too.
-        match self.find(store) {
-            Ok(_) => Ok(None),
-            Err(failure) if failure.kind == FailureKind::Denied => Ok(Some(format!(
-                "keys/{name} is damaged or gone, and no other key has the password in {}",
-                self.password_file
-            ))),
-            Err(failure) => Err(failure),
+        let Err(failure) = self.find(store) else {
+            return Ok(None);
+        };
+        if failure.kind != FailureKind::Denied {
+            return Err(failure);
         }
+        // A restart would forget the key too, so the same alert asks for the password.
+        if is_replaced(store, &found)? {
+            self.forget();
+            return Err(failure);
+        }
+        Ok(Some(format!(
+            "{file} is damaged or gone, and no other key has the password that was read from {}",
+            self.password_file
+        )))
     }
 
     /// The master key, from the key file that has the password.
@@ -95,7 +114,7 @@ impl Keys {
         let mut parsed = Vec::new();
         for entry in store.list("keys", MOST_KEYS)? {
             let stored = read(store, &format!("keys/{}", entry.name))?;
-            parsed.push(parse(&entry.name, &stored));
+            parsed.push(parse(&entry.name, &stored).and_then(within_memory));
             attempt.files.push((entry.name, Id::of(&stored)));
         }
         let denied =
@@ -105,8 +124,9 @@ impl Keys {
         {
             return Err(denied(why));
         }
+        // The file may be newer than the copy that systemd has made of it.
         let mut why = format!(
-            "no key of the repository has the password in {}",
+            "no key of the repository has the password that was read from {}",
             self.password_file
         );
         if is_empty {
@@ -115,17 +135,41 @@ impl Keys {
         for ((name, hash), file) in attempt.files.iter().zip(parsed) {
             match file.map(|file| open(&file, &attempt.password)) {
                 Ok(Some(key)) => {
-                    self.found = Some((key.clone(), name.clone(), *hash));
+                    self.found = Some(Found {
+                        key: key.clone(),
+                        name: name.clone(),
+                        hash: *hash,
+                        listed: attempt.files.iter().map(|(name, _)| name.clone()).collect(),
+                    });
                     return Ok(key);
                 }
                 Ok(None) => {}
                 Err(error) => why = format!("{why}; the key {name} was not tried: {error}"),
             }
         }
+        why.push_str(
+            "; put a new password into that file, and with systemd run `sudo gjallarhorn-exporter setup`",
+        );
         let failure = denied(&why);
         self.refused = Some((attempt, why));
         Err(failure)
     }
+}
+
+/// Whether its file is gone, and an intact one has come. A key that was there before, such as that
+/// of another machine, does not make up for a lost one.
+fn is_replaced(store: &mut dyn Store, found: &Found) -> Result<bool, Failure> {
+    let mut has_new = false;
+    for entry in store.list("keys", MOST_KEYS)? {
+        if entry.name == found.name {
+            return Ok(false);
+        }
+        if !found.listed.contains(&entry.name) {
+            let stored = read(store, &format!("keys/{}", entry.name))?;
+            has_new |= parse(&entry.name, &stored).is_ok();
+        }
+    }
+    Ok(has_new)
 }
 
 /// A file that is gone is empty.
@@ -139,6 +183,10 @@ fn parse(name: &str, stored: &[u8]) -> Result<KeyFile, String> {
     if Id::parse(name).is_some_and(|id| id != Id::of(stored)) {
         return Err("it is damaged".to_owned());
     }
+    Ok(file)
+}
+
+fn within_memory(file: KeyFile) -> Result<KeyFile, String> {
     memory::check(file.memory(), Path::new("/"))?;
     Ok(file)
 }

@@ -319,7 +319,7 @@ fn a_wrong_password_is_tried_once() {
     let denied = text(source.read(at(NOW)));
     assert!(
         denied.starts_with(
-            "open /srv/restic: denied: no key of the repository has the password in /"
+            "open /srv/restic: denied: no key of the repository has the password that was read from /"
         ),
         "{denied}"
     );
@@ -467,6 +467,6 @@ fn an_empty_password_file_opens_a_repository_without_a_password() {
         .unwrap();
         let read = Restic::new(config, Box::new(memory), &paths("/nowhere".as_ref())).read(at(NOW));
         assert_eq!(read.is_ok(), opens);
-        assert!(opens || text(read).ends_with("the password in /dev/null, which is empty"));
+        assert!(opens || text(read).contains("read from /dev/null, which is empty"));
     }
 }

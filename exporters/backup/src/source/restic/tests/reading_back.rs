@@ -12,7 +12,7 @@ pub(super) const BOTH: [&str; 2] = ["srv/a/cat", "srv/b/dog"];
 pub(super) struct House {
     pub(super) memory: Memory,
     pub(super) folder: TempDir,
-    source: Restic,
+    pub(super) source: Restic,
     /// That of each, as a dataset.
     size: Option<u64>,
     /// Whether `covers` names them.

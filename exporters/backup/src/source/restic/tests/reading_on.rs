@@ -166,12 +166,69 @@ fn a_repository_that_restic_cannot_open_is_damaged() {
 
 #[test]
 fn a_new_key_is_no_damage_if_it_has_the_password() {
-    for (password, is_damaged) in [("right", false), ("other", true)] {
+    let mut house = House::new(&BOTH);
+    house.read(0);
+    house.memory.remove("keys/1");
+    house.memory.put("keys/2", key_file(&KEY, "right"));
+    let read = house.read(26);
+    assert_eq!(
+        (read.progress, read.is_damaged()),
+        (Progress::Done, Some(false))
+    );
+}
+
+#[test]
+fn a_new_password_is_denied_until_the_exporter_has_it() {
+    for restarts in [false, true] {
         let mut house = House::new(&BOTH);
         house.read(0);
+        // `restic key passwd`
+        house.memory.put("keys/2", key_file(&KEY, "new"));
         house.memory.remove("keys/1");
-        house.memory.put("keys/2", key_file(&KEY, password));
-        assert_eq!(house.read(26).is_damaged(), Some(is_damaged));
+        let read = house.read(26);
+        assert_eq!(
+            (read.progress, read.is_damaged()),
+            (Progress::Denied, Some(false))
+        );
+        if restarts {
+            house.restart("");
+        }
+        let denied = text(house.source.read(hour(27)));
+        assert!(
+            denied.contains("denied: no key") && denied.contains("gjallarhorn-exporter setup"),
+            "{denied}"
+        );
+        std::fs::write(house.folder.path().join("password"), "new").unwrap();
+        let read = house.read(28);
+        assert_eq!(
+            (found(&read), read.is_damaged()),
+            ([Stored; 2], Some(false))
+        );
+    }
+}
+
+#[test]
+fn a_key_that_is_lost_or_damaged_beside_others_is_damage() {
+    let changes: [fn(&Memory); 3] = [
+        |memory| memory.remove("keys/1"),
+        |memory| {
+            memory.put("keys/1", Vec::new());
+            memory.put("keys/3", key_file(&KEY, "new"));
+        },
+        |memory| {
+            memory.remove("keys/1");
+            let name = format!("keys/{}", Id::of(b"other bytes"));
+            memory.put(&name, key_file(&KEY, "new"));
+        },
+    ];
+    for (number, change) in changes.into_iter().enumerate() {
+        let mut house = House::new(&BOTH);
+        house.memory.put("keys/2", key_file(&KEY, "of a laptop"));
+        house.read(0);
+        change(&house.memory);
+        for hours in [26, 52] {
+            assert_eq!(house.read(hours).is_damaged(), Some(true), "{number}");
+        }
     }
 }
 
