@@ -2,6 +2,8 @@
 
 use super::*;
 
+mod days;
+
 /// Runs the line of the manual with folders of the test, and returns what the exporter says then.
 fn verify(folder: &Path) -> Result<String> {
     let manual = fs::read_to_string(checkout().join("docs/backup/read-back.md"))?;
