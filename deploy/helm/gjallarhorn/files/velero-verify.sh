@@ -13,9 +13,18 @@ cd "$HOME"
 
 now() { date -u +%FT%TZ; }
 
+# Tries a command for five minutes. If the Job ended, its next pod would take another sample, and might pass damage by.
+patiently() {
+  for _ in $(seq 30); do
+    "$@" && return
+    sleep 10
+  done
+  exit 1
+}
+
 # Prints a line with these fields for each object of a kind. No verdict may rest on a list that is missing.
 list() { # KIND FIELDS
-  kubectl get "$1.velero.io" -o "jsonpath={range .items[*]}$2{\"\\n\"}{end}" || exit
+  patiently kubectl get "$1.velero.io" -o "jsonpath={range .items[*]}$2{\"\\n\"}{end}"
 }
 
 # Writes `NAMESPACE LOCATION BYTES SNAPSHOT` for each volume that Velero would restore. Without the id, kopia would not miss a snapshot.
@@ -39,7 +48,7 @@ credential() {
 }
 
 of_location() { # FIELDS
-  kubectl get backupstoragelocations.velero.io "$location" --ignore-not-found -o "jsonpath=$1" || exit
+  patiently kubectl get backupstoragelocations.velero.io "$location" --ignore-not-found -o "jsonpath=$1"
 }
 
 # Sets the address and the credentials of the location, or else `failure`. Fails if the location was removed.
@@ -195,7 +204,8 @@ judge() {
     if [ -n "$is_connected" ]; then data=${ids:-$error}; else data=index; fi
     # Known damage needs no second reading. kopia's words name files, so they stay in the log.
     if [ -n "$damage" ] || [ "$data" = "$earlier" ]; then
-      damage="the same data has failed in two readings, while the store answered"
+      # By the time, another Job sees that the damage was found again.
+      damage="the same data has failed in two readings, while the store answered, last at $(now)"
       return
     fi
     earlier=$data
@@ -206,6 +216,25 @@ judge() {
 # An argument of `kubectl annotate` that sets a note, or removes an empty one.
 note() { if [ -n "$2" ]; then echo "gjallarhorn/$1=$2"; else echo "gjallarhorn/$1-"; fi; }
 
+# Notes the result, beside what another Job has noted since this one began. Fails if the object changes before it is written.
+write_notes() (
+  kubectl get backuprepositories.velero.io "$name" --ignore-not-found -o "jsonpath={.metadata.resourceVersion}|$notes" >noted || exit
+  # It was deleted meanwhile.
+  [ -s noted ] || exit 0
+  echo >>noted
+  IFS='|' read -r version noted_read_back noted_suspects noted_damage <noted
+  # This Job has read only the suspects that it knew, so it may end only the damage that it knew.
+  if [ "$noted_suspects|$noted_damage" != "$known_suspects|$known_damage" ]; then
+    suspects=$(echo "$noted_suspects $suspects" | tr ' ' '\n' | once)
+    if [ -z "$damage" ] || [ "$damage" = "$known_damage" ]; then damage=$noted_damage; fi
+  fi
+  read_back=${read_back:-$noted_read_back}
+  [ -z "$damage" ] || read_back=''
+  kubectl annotate --overwrite --resource-version "$version" backuprepositories.velero.io "$name" "$(note read-back "$read_back")" \
+    "$(note suspects "$suspects")" "$(note damage "$damage")" "$(note failure "$failure")" || exit
+  echo "$location/$namespace: ${failure:-${damage:-no damage}}"
+)
+
 KOPIA_PASSWORD=$(cat "$secrets/velero-repo-credentials/repository-password")
 export KOPIA_PASSWORD
 notes='{.metadata.annotations.gjallarhorn/read-back}|{.metadata.annotations.gjallarhorn/suspects}|{.metadata.annotations.gjallarhorn/damage}'
@@ -215,9 +244,9 @@ list_volumes
 awk 'FILENAME == "volumes" { bytes[$1 " " $2] += $3; next } $1 == "kopia" { printf "%.0f|%s\n", bytes[$3 " " $4], $0 }' \
   volumes 'FS=|' all-repositories | sort -n >repositories
 waiting=$(wc -l <repositories)
-while IFS='|' read -r _ _ name namespace location read_back suspects damage <&3; do
+while IFS='|' read -r _ _ name namespace location _ known_suspects known_damage <&3; do
   echo "== $location/$namespace"
-  began=$(now) failure='' share=$percent
+  began=$(now) failure='' read_back='' suspects=$known_suspects damage=$known_damage share=$percent
   turn_ends=$(($(date +%s) + (end - $(date +%s)) / waiting))
   waiting=$((waiting - 1))
   # These notes of 0.4.0 name no file, and a sample might pass their damage by.
@@ -227,8 +256,5 @@ while IFS='|' read -r _ _ name namespace location read_back suspects damage <&3;
     continue
   fi
   [ -n "$failure" ] || judge
-  [ -z "$damage" ] || read_back=''
-  echo "$location/$namespace: ${failure:-${damage:-no damage}}"
-  kubectl annotate --overwrite backuprepositories.velero.io "$name" "$(note read-back "$read_back")" \
-    "$(note suspects "$suspects")" "$(note damage "$damage")" "$(note failure "$failure")"
+  patiently write_notes
 done 3<repositories

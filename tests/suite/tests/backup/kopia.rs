@@ -9,6 +9,8 @@ use gjallarhorn_rig::wait::until;
 
 use super::*;
 
+mod notes;
+
 #[test]
 #[ignore = "needs kopia"]
 fn a_kopia_server_is_read_and_a_file_restored() -> Result<()> {
