@@ -11,11 +11,13 @@ mod defaults;
 mod incident;
 mod interface;
 mod journal;
+mod last_good;
 mod live;
 mod packages;
 mod publishing;
 mod state;
 mod storage;
+mod subjects;
 mod undo;
 
 use std::collections::BTreeSet;
@@ -31,7 +33,9 @@ use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::tree;
 
 /// The commits of all releases, the oldest first.
-const RELEASES: [&str; 5] = [FIRST, "79700ba5", "f97d868a", "e8e38c68", "e6493dbe"];
+const RELEASES: [&str; 6] = [
+    FIRST, "79700ba5", "f97d868a", "e8e38c68", "e6493dbe", "1e0acaff",
+];
 const FIRST: &str = "d73b1ff";
 const EXPORTER: &str = "gjallarhorn-exporter";
 const ROUTER: &str = "gjallarhorn-router";
@@ -47,6 +51,12 @@ fn fully_recorded() -> impl Iterator<Item = &'static str> {
 /// The releases that store mutes and the router's last good file.
 fn since_0_4() -> impl Iterator<Item = &'static str> {
     RELEASES.into_iter().skip(4)
+}
+
+/// The releases that store subjects, when a disk joined its volume, and the exporter's last good
+/// file.
+fn since_0_5() -> impl Iterator<Item = &'static str> {
+    RELEASES.into_iter().skip(5)
 }
 
 fn recording(release: &str, name: &str) -> PathBuf {

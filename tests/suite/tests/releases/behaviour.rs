@@ -193,6 +193,15 @@ fn exporter_responses(program: &Path, release: &str) -> Result<Lines> {
             serde_json::from_slice(&reply.body).with_context(|| running.log() + &reply.text())?;
         lines.extend(fields(&format!("exporter {path} "), &value));
     }
+    // The route came with 0.5.0. What it has in `unread` depends on the moment.
+    if since_0_5().any(|since| since == release) {
+        let reply = http::get(&format!("http://127.0.0.1:{port}/v1/status"))?;
+        let status: Value = serde_json::from_slice(&reply.body)?;
+        lines.extend(fields(
+            "exporter /v1/status .configuration",
+            &status["configuration"],
+        ));
+    }
     let families = output(Command::new(program).args(["families", "--format=json"]))?;
     lines.extend(fields(
         "exporter families ",

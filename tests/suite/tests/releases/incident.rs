@@ -273,7 +273,7 @@ impl Incident {
         Ok(Some(id))
     }
 
-    fn wait_for_edit(&self, id: &str, text: &str) -> Result<()> {
+    pub(super) fn wait_for_edit(&self, id: &str, text: &str) -> Result<()> {
         let is_edited = |message: &Message| message.id == id && message.everything().contains(text);
         // The router reads a message every 30 seconds.
         let edited = self
@@ -282,7 +282,7 @@ impl Incident {
         edited.map(drop).with_context(|| self.router.log())
     }
 
-    fn deliver(&self, alert: Alert) -> Result<()> {
+    pub(super) fn deliver(&self, alert: Alert) -> Result<()> {
         ensure!(
             self.router.post(&body(&[alert]))?.status == 200,
             "{}",
@@ -291,7 +291,7 @@ impl Incident {
         self.wait_until_sent(&["phone", "inbox"])
     }
 
-    fn wait_until_sent(&self, targets: &[&str]) -> Result<()> {
+    pub(super) fn wait_until_sent(&self, targets: &[&str]) -> Result<()> {
         let sent = until("empty queues", DEFAULT_TIMEOUT, || {
             let page = self.router.page().ok()?;
             let depth = |target| {

@@ -22,6 +22,8 @@ const LAST_GOOD: &str = "last-good.yaml";
 struct Sent {
     at: u64,
     discord: Vec<Value>,
+    /// The ids of the messages with a 🔕. Recordings before 0.5.0 do not list them.
+    muted: Option<Vec<String>>,
     mail_ids: Vec<String>,
 }
 
@@ -46,9 +48,12 @@ pub(super) fn record(incident: &Incident, to: &Path) -> Result<()> {
     }
     let messages = incident.discord.messages().into_iter();
     let discord = messages.map(|message| json!({"content": message.content(), "flags": message.versions[0].body["flags"].as_u64().unwrap_or(0)}));
+    let mut muted = incident.discord.messages();
+    muted.retain(|message| message.reactions.iter().any(|emoji| emoji == "🔕"));
     let sent = Sent {
         at: unix_now(),
         discord: discord.collect(),
+        muted: Some(muted.into_iter().map(|message| message.id).collect()),
         mail_ids: incident.mail_ids(),
     };
     Ok(fs::write(
@@ -71,14 +76,25 @@ fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String
     }
     let sent: Sent = serde_json::from_slice(&fs::read(from.join("sent.json"))?)?;
     for message in &sent.discord {
-        let reply = http::post(
-            &incident.discord.url(),
-            &[("Content-Type", "application/json")],
-            message.to_string().as_bytes(),
-        )?;
+        // The fake Discord has a rate limit, like the real one.
+        let reply = until("room for a message", DEFAULT_TIMEOUT, || {
+            let reply = http::post(
+                &incident.discord.url(),
+                &[("Content-Type", "application/json")],
+                message.to_string().as_bytes(),
+            );
+            reply.ok().filter(|reply| reply.status != 429)
+        })?;
         ensure!(reply.status == 204, "{}", reply.text());
     }
-    incident.mute()?;
+    // The router would take a missing 🔕 for the end of its mute.
+    if let Some(muted) = &sent.muted {
+        for id in muted {
+            incident.discord.set_reactions(id, &["🔕"]);
+        }
+    } else {
+        incident.mute()?;
+    }
     // The recording gets older every day. One more event moves all its times to a minute ago.
     let now = i64::try_from(unix_now())?;
     let event = json!({"ClockSet": {"by_ms": (now - 60 - i64::try_from(sent.at)?) * 1000}});
@@ -100,7 +116,8 @@ fn change(folder: &Path, sql: &str) -> Result<()> {
     Ok(connection.execute_batch(sql)?)
 }
 
-fn restored(release: &'static str, ending: &str) -> Result<(Incident, Vec<String>)> {
+/// A router that has a recorded journal and is not started yet, and the ids of the old mails.
+pub(super) fn restored(release: &'static str, ending: &str) -> Result<(Incident, Vec<String>)> {
     let incident = Incident::new(release, None)?;
     let mail_ids = restore(
         &incident,

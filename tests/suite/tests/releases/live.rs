@@ -46,6 +46,44 @@ fn the_router_is_upgraded_during_an_incident() -> Result<()> {
 
 #[test]
 #[ignore = "needs the programs of the releases"]
+fn the_router_is_upgraded_between_the_losses_of_two_disks() -> Result<()> {
+    for release in since_0_5().filter(is_selected) {
+        for ending in subjects::ENDINGS {
+            let mut incident = Incident::new(release, None)?;
+            let program = built(release)?.join("bin").join(ROUTER);
+            subjects::begin(&mut incident, program, ending)?;
+            let folder = recording(release, &subjects::folder(ending));
+            if !folder.exists() {
+                journal::record(&incident, &folder)?;
+            }
+            subjects::finish(&mut incident).with_context(|| format!("{release}, {ending}"))?;
+        }
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs the programs of the releases"]
+fn the_exporter_uses_the_last_good_file_and_the_array_of_a_release() -> Result<()> {
+    for release in since_0_5().filter(is_selected) {
+        let old = built(release)?.join("bin").join(EXPORTER);
+        if !recording(release, last_good::RECORDED).exists() {
+            last_good::record(&old, release)?;
+        }
+        if !recording(release, storage::ARRAY).exists() {
+            storage::record_array(&old, release)?;
+        }
+        // What the tests expect of this exporter must be what the release did.
+        for exporter in [old, program(EXPORTER)?] {
+            last_good::ensure_used(&exporter, release)?;
+            storage::ensure_replaced(&exporter, release)?;
+        }
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs the programs of the releases"]
 fn the_recorded_interface_is_that_of_the_release() -> Result<()> {
     for release in RELEASES.into_iter().filter(is_selected) {
         let (sources, file) = (built(release)?, recording(release, "interface.txt"));

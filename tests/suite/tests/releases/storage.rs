@@ -12,6 +12,8 @@ use super::*;
 const DAY: u64 = 86_400;
 const READINGS: &str = "var/lib/gjallarhorn-smart/disks.json";
 const DATASETS: &str = "state/zfs-datasets.yaml";
+/// The readings of another machine, whose md array is being rebuilt, in a recording.
+pub(super) const ARRAY: &str = "storage/array.json";
 /// The files of the recording, by their paths below the machine's root.
 const FILES: [&str; 4] = [
     READINGS,
@@ -91,6 +93,36 @@ impl<'a> Machine<'a> {
         write(&self.file(&format!("dev/{name}")), &answer.to_string())
     }
 
+    /// Has exactly these SATA disks, as members of an md array that lacks so many.
+    fn array(&self, members: &[&str], lacking: u8) -> Result<()> {
+        let blocks = self.file("sys/class/block");
+        if blocks.exists() {
+            fs::remove_dir_all(&blocks)?;
+        }
+        write(&blocks.join("md0/md/degraded"), &lacking.to_string())?;
+        let answer = tree::read(&checkout().join("exporters/zfs/fixtures/smart/7.4-sata.json"))?;
+        for name in members {
+            write(&blocks.join(name).join("device/serial"), name)?;
+            write(&blocks.join(name).join("holders/md0"), "")?;
+            write(
+                &self.file(&format!("dev/{name}")),
+                &answer.replace("RIGSATA0001", name),
+            )?;
+        }
+        Ok(())
+    }
+
+    /// Runs, and returns the serial numbers of the disks that are missed.
+    fn missed(&self) -> Result<Vec<String>> {
+        let page = self.run()?;
+        ensure!(page.contains("\nsmart_disks_gone "), "{page}");
+        let serials = page.lines().filter_map(|line| {
+            let labels = line.strip_prefix("smart_disk_gone_timestamp_seconds{serial=\"")?;
+            labels.split('"').next()
+        });
+        Ok(serials.map(str::to_owned).collect())
+    }
+
     /// Writes a dump for each of these days before today.
     fn dumps(&self, name: &str, days: std::ops::Range<u64>) -> Result<()> {
         for day in days {
@@ -148,6 +180,49 @@ pub(super) fn record(program: &Path, release: &str) -> Result<()> {
         &recording(release, "storage/served.txt"),
         &text_of(&served(program, release, &FILES)?),
     )
+}
+
+/// Records the readings after `sdb` has left its array and `sdc` has joined it.
+pub(super) fn record_array(program: &Path, release: &str) -> Result<()> {
+    let machine = Machine::new(program, release)?;
+    machine.boot("first", &[])?;
+    machine.array(&["sda", "sdb"], 0)?;
+    machine.run()?;
+    // Only a disk that is first seen in a later second than the others has joined them.
+    let first = unix_now();
+    until("the next second", DEFAULT_TIMEOUT, || {
+        if unix_now() > first { Some(()) } else { None }
+    })?;
+    machine.array(&["sda", "sdc"], 1)?;
+    machine.run()?;
+    write(
+        &recording(release, ARRAY),
+        &tree::read(&machine.file(READINGS))?,
+    )
+}
+
+/// Fails unless a program misses `sdb` until the array is whole. Only the recording tells that
+/// `sdc` came in its place.
+pub(super) fn ensure_replaced(program: &Path, release: &str) -> Result<()> {
+    let machine = Machine::new(program, release)?;
+    let file = recording(release, ARRAY);
+    let recorded_at = yaml(&file)?["written"]
+        .as_u64()
+        .context("the readings have no time")?;
+    write(
+        &machine.file(READINGS),
+        &moved(&tree::read(&file)?, recorded_at),
+    )?;
+    machine.boot("second", &[])?;
+    for (lacking, wanted) in [(1, vec!["sdb"]), (0, vec![])] {
+        machine.array(&["sda", "sdc"], lacking)?;
+        let missed = machine.missed()?;
+        ensure!(
+            missed == wanted,
+            "{release}: the array lacks {lacking}, and {missed:?} are missed"
+        );
+    }
+    Ok(())
 }
 
 fn recorded(release: &str, file: &str) -> PathBuf {
@@ -236,6 +311,11 @@ fn disks_datasets_copies_and_dumps_are_remembered() -> Result<()> {
         )?;
     }
     Ok(())
+}
+
+#[test]
+fn a_disk_that_has_joined_an_array_replaces_the_missed_one() -> Result<()> {
+    since_0_5().try_for_each(|release| ensure_replaced(&program(EXPORTER)?, release))
 }
 
 #[test]
