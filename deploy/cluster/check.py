@@ -10,7 +10,7 @@ from pathlib import Path
 import yaml
 
 # Which part installs the kinds that Kubernetes does not have.
-CRDS = {"SealedSecret": "sealed-secrets", "ClusterIssuer": "cert-manager", "VolumeSnapshotClass": "storage", "Middleware": "ingress"}
+CRDS = {"SealedSecret": "sealed-secrets", "ClusterIssuer": "cert-manager", "Middleware": "ingress"}
 
 
 def main(folder: Path, readme: str) -> list[str]:

@@ -16,14 +16,16 @@ spec:
   install: {remediation: {retries: 3}}
   chart: {spec: {chart: minio, version: 5.4.0, sourceRef: {kind: HelmRepository, name: minio}}}
   values:
-    # The object store for Velero, on the ZFS pool. MinIO is no longer maintained: keep it inside the cluster.
+    # The object store for Velero, on the ZFS pool. Keep it inside the cluster.
     mode: standalone
-    # The last image that was published.
-    image: {tag: RELEASE.2025-09-07T16-13-09Z}
+    # MinIO gets no more releases, and its images were withdrawn. Silo is a fork by another maker.
+    image: {repository: docker.io/pgsty/silo, tag: RELEASE.2026-10-26T00-00-00Z}
+    mcImage: {repository: docker.io/pgsty/mc, tag: RELEASE.2026-10-26T00-00-00Z}
     existingSecret: minio
     # The chart makes an administrator with a known password by default.
     users: []
     buckets: [{name: velero}]
+    # It holds the files of all claims, and their changes of 30 days.
     persistence: {storageClass: zfs, size: 100Gi}
     # The default is 16 GiB.
     resources: {requests: {memory: 512Mi}}
@@ -47,11 +49,10 @@ spec:
   values:
     initContainers:
       - name: velero-plugin-for-aws
-        image: velero/velero-plugin-for-aws:v1.13.1
+        image: velero/velero-plugin-for-aws:v1.14.2
         volumeMounts: [{mountPath: /target, name: plugins}]
     credentials: {existingSecret: minio}
     configuration:
-      features: EnableCSI
       backupStorageLocation:
         - name: default
           default: true
@@ -64,15 +65,14 @@ spec:
     nodeAgent:
       podVolumePath: /var/snap/microk8s/common/var/lib/kubelet/pods
       pluginVolumePath: /var/snap/microk8s/common/var/lib/kubelet/plugins
-    # Volumes on the pool are kept as snapshots on the pool. The files of all other volumes are copied to MinIO.
+    # The files of all claims are copied to MinIO. Snapshots would not do: zfs-localpv destroys them with their claim.
     configMaps:
       volumes:
         data:
           policy: |
             version: v1
             volumePolicies:
-              - {conditions: {storageClass: [zfs]}, action: {type: snapshot}}
-              - {conditions: {storageClass: [openebs-hostpath]}, action: {type: fs-backup}}
+              - {conditions: {storageClass: [zfs, openebs-hostpath]}, action: {type: fs-backup}}
     schedules:
       nightly:
         schedule: 0 1 * * *
@@ -81,10 +81,3 @@ spec:
           excludedNamespaces: [velero]
           resourcePolicy: {kind: configmap, name: velero-volumes}
           ttl: 720h
----
-# How Velero makes snapshots of volumes on the pool.
-apiVersion: snapshot.storage.k8s.io/v1
-kind: VolumeSnapshotClass
-metadata: {name: zfs, labels: {velero.io/csi-volumesnapshot-class: "true"}}
-driver: zfs.csi.openebs.io
-deletionPolicy: Delete
