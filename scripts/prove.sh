@@ -288,12 +288,14 @@ needs=GJALLARHORN_STACK step 'our values for the stack on a Kubernetes API serve
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
 needs=$node release_step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure|state)::/)'
 needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^kubernetes::advice::/)'
-needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|state|rights|secrets|argo_cd|flux)::/)'
+needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|state|restore|rights|secrets|argo_cd|flux)::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
 needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
 needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::flux::/)' AT_ONCE=2
 needs=./.git release_step 'a release in a registry and an apt source' from_release 1e0acaff 'test(/^releases::publishing::/)'
 needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
+needs='/sys/fs/cgroup/memory GJALLARHORN_VELERO GJALLARHORN_FLUX_CONTROLLERS GJALLARHORN_SEALED_SECRETS' \
+  step 'restores in a cluster that follows Git' tests 'test(/^kubernetes::restore::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
 # The test of the clock is not about pools, and installs packages of Debian 13. It runs with the pools on OpenZFS 2.3.

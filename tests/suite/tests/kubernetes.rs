@@ -10,12 +10,13 @@ mod gitops;
 mod incident;
 mod kustomize;
 mod operator;
+mod restore;
 mod rights;
 mod secrets;
 mod state;
 
 use std::net::SocketAddr;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};

@@ -42,6 +42,8 @@ metadata: {name: restore-drill, namespace: velero}
 rules:
   - {apiGroups: [velero.io], resources: [backups, podvolumebackups, podvolumerestores], verbs: [list]}
   - {apiGroups: [velero.io], resources: [restores], verbs: [create, get, list, watch, delete]}
+  - {apiGroups: [""], resources: [configmaps], verbs: [create]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [trial-restore-drill], verbs: [delete]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -53,7 +55,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: restore-drill, namespace: restore-drill}
 rules:
-  - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [pods/log], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -67,7 +69,7 @@ kind: Role
 metadata: {name: restore-drill, namespace: restore-drill-scratch}
 rules:
   - {apiGroups: [""], resources: [pods, persistentvolumeclaims], verbs: [get, list, watch, delete]}
-  - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+  - {apiGroups: [""], resources: [pods/exec], verbs: [get, create]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,3 +1,3 @@
 resources: [sample.yaml, drill.yaml]
 configMapGenerator:
-  - {name: restore-drill, namespace: velero, files: [drill.sh]}
+  - {name: restore-drill, namespace: velero, files: [drill.sh, trial.sh]}

@@ -27,7 +27,7 @@ spec:
         - name: sample
           image: alpine:3.22
           command: [sh, -ec]
-          # The drill compares the logs. A copy without the file makes another one, with another checksum.
+          # The drill compares the copy with the checksum in the log.
           args:
             - |
               [ -s /data/sample ] || head -c 1048576 /dev/urandom >/data/sample

@@ -46,15 +46,14 @@ impl Cluster {
                # kubectl needs the dynamic loader.
                ldd /bin/true | grep -o '/[^ ]*' | xargs cp --parents -L -t ."#
         ))?;
-        cluster.node.add_image(
-            "localhost/velero:1",
-            &cluster.folder.path().join("root"),
-            None,
-        )?;
+        let root = cluster.folder.path().join("root");
+        for name in ["localhost/velero:1", "docker.io/library/alpine:3.22"] {
+            cluster.node.add_image(name, &root, None)?;
+        }
         cluster.shell(&format!(
             r#"tests/rig/kubernetes/velero.sh "$work" '{minio}' '{mc}'
                kubectl kustomize deploy/cluster/parts/restore-drill |
-                 sed 's|image: .*|image: localhost/velero:1|; s/openebs-hostpath/standard/; s/backoffLimit: 1/backoffLimit: 0/' | kubectl apply -f -
+                 sed 's|image: alpine/.*|image: localhost/velero:1|; s/openebs-hostpath/standard/; s/backoffLimit: 1/backoffLimit: 0/' | kubectl apply -f -
                kubectl -n restore-drill annotate pvc sample gjallarhorn/backup-
                velero schedule create nightly --schedule '0 2 29 2 *' --include-namespaces default,restore-drill
                echo "backup: {{targets: {{t: {{velero: {{kubeconfig: $KUBECONFIG}}, offsite: true}}}}}}" >"$work/exporter.yaml""#

@@ -1,5 +1,5 @@
-//! Velero restores a namespace with the commands of `docs/restore.md`, and the exporter reads its
-//! backup. Only `make prove` runs this: Velero has to be built.
+//! The exporter reads the backup of a real Velero. Only `make prove` runs this: Velero has to be
+//! built.
 
 use gjallarhorn_rig::velero::Velero;
 use gjallarhorn_rig::wait::unix_now;
@@ -29,14 +29,6 @@ spec:
   containers: [{name: player, image: player, volumeMounts: [{name: films, mountPath: /films}]}]
   volumes: [{name: films, persistentVolumeClaim: {claimName: films}}]
 ";
-
-/// What is in the objects of a namespace that the backup has.
-fn content(velero: &Velero, namespace: &str) -> Result<String> {
-    velero.shell(&format!(
-        "kubectl -n {namespace} get configmap settings -o jsonpath='{{.data.language}} '
-         kubectl -n {namespace} get secret login -o jsonpath='{{.data.password}}' | base64 -d"
-    ))
-}
 
 /// What the exporter reports of the backup that was just made.
 fn exporter_reads_it(velero: &Velero, since: u64) -> Result<()> {
@@ -69,7 +61,7 @@ fn exporter_reads_it(velero: &Velero, since: u64) -> Result<()> {
 
 #[test]
 #[ignore = "needs Velero"]
-fn a_namespace_is_restored_as_documented() -> Result<()> {
+fn a_backup_of_a_namespace_is_read() -> Result<()> {
     let velero = Velero::start()?;
     let now = unix_now();
     velero.shell("kubectl create namespace media")?;
@@ -78,27 +70,5 @@ fn a_namespace_is_restored_as_documented() -> Result<()> {
         "velero schedule create nightly --schedule '0 2 * * *' --include-namespaces media
          velero backup create monday --from-schedule nightly --wait",
     )?;
-    exporter_reads_it(&velero, now)?;
-
-    velero.shell("kubectl -n media create configmap settings --from-literal language=se --dry-run=client -o yaml | kubectl apply -f -")?;
-    let output = velero.shell(
-        &documented(RESTORE, "## Restore from a backup of Velero")?.replace("NAME", "monday"),
-    )?;
-    assert!(
-        output.contains("pod/player") && output.contains("persistentvolumeclaim/films"),
-        "{output}"
-    );
-    assert_eq!(
-        [
-            content(&velero, "media-restored")?,
-            content(&velero, "media")?
-        ],
-        ["nn right", "se right"]
-    );
-
-    velero.shell("kubectl delete namespace media media-restored --timeout=60s")?;
-    velero
-        .shell(&documented(RESTORE, "### A namespace that is gone")?.replace("NAME", "monday"))?;
-    assert_eq!(content(&velero, "media")?, "nn right");
-    Ok(())
+    exporter_reads_it(&velero, now)
 }

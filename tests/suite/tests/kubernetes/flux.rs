@@ -23,9 +23,8 @@ cp -rL /var/lib/before/deploy/helm/gjallarhorn /var/lib/clone/charts/
 sed '/discordSecret/q' /var/lib/before/deploy/cluster/parts/gjallarhorn/release.yaml >$file
 ";
 
-fn start() -> Result<Cluster> {
-    let cluster = Cluster::start("### Flux")?;
-    let node = &cluster.node;
+/// Makes the images of the controllers, with the names that `flux` installs.
+pub(super) fn add_controllers(node: &Node) -> Result<()> {
     for name in CONTROLLERS {
         let image = node.shell(&format!(
             "flux install --export | grep -o 'ghcr.io/fluxcd/{name}:.*'"
@@ -33,6 +32,13 @@ fn start() -> Result<Cluster> {
         let program = Path::new(&given("GJALLARHORN_FLUX_CONTROLLERS")?).join(name);
         node.add_image(image.trim(), &program, None)?;
     }
+    Ok(())
+}
+
+fn start() -> Result<Cluster> {
+    let cluster = Cluster::start("### Flux")?;
+    let node = &cluster.node;
+    add_controllers(node)?;
     let bootstrap = format!("git={GIT} components={}{BOOTSTRAP}", CONTROLLERS.join(","));
     node.shell(&bootstrap).with_context(|| pods(node))?;
     Ok(cluster)
