@@ -17,9 +17,10 @@ clean() {
 clean
 trap clean EXIT
 zfs snapshot -r "$parent@$snapshot"
-datasets=$(zfs list -H -d 1 -t filesystem -o name,gjallarhorn:backup "$parent")
+datasets=$(zfs get -H -d 1 -t filesystem -o name,value,source gjallarhorn:backup "$parent")
 mkdir -p "/$parent"
-for dataset in $(echo "$datasets" | awk 'NR > 1 && $2 != "none" { print $1 }'); do
+# Only a claim's own mark counts. One on the pool would drop all claims, and the job would still succeed.
+for dataset in $(echo "$datasets" | awk -F '\t' 'NR > 1 && !($2 == "none" && $3 ~ /^(local|received)$/) { print $1 }'); do
   # Gjallarhorn looks for a claim at the name of its dataset.
   mkdir -p "/$dataset"
   mount -t zfs -o ro "$dataset@$snapshot" "/$dataset"
@@ -28,4 +29,5 @@ done
 restic cat config >/dev/null 2>&1 || restic init
 restic backup --host "$NODE" "/$parent" "$@"
 clean
-restic forget --keep-daily 7 --keep-weekly 5 --keep-monthly 12 --prune
+# Other jobs may use this repository, with a retention of their own.
+restic forget --host "$NODE" --path "/$parent" --keep-daily 7 --keep-weekly 5 --keep-monthly 12 --prune

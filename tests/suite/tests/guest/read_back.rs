@@ -5,12 +5,14 @@ use gjallarhorn_rig::place::{cache, checkout};
 use gjallarhorn_rig::process::Program;
 
 use super::*;
+use crate::advice::{MARKING, documented};
 
 const REPLICA: &str = "backup:
   targets:
     usb: {zfs: {dataset: usb/data, replica-of: tank/data, recursive: true}, every: 24h}
 ";
 const READ_BACK: &str = "backup_data_read_back_timestamp_seconds";
+const RESTIC: &str = "restic -q -r /usb/restic -p /etc/password";
 
 fn start(config: &str) -> Result<Guest> {
     let guest = Guest::start(&[])?;
@@ -110,19 +112,43 @@ fn the_restic_job_of_the_cluster_covers_every_claim_on_the_pool() -> Result<()> 
            zfs create -o mountpoint=legacy tank/kubernetes/pvc-$claim && mkdir /run/$claim
            mount -t zfs tank/kubernetes/pvc-$claim /run/$claim && echo $claim >/run/$claim/file
          done
-         umount /run/unused && zfs set gjallarhorn:backup=none tank/kubernetes/pvc-scratch
-         zfs snapshot -r tank/kubernetes@restic-offsite",
+         umount /run/unused && zfs snapshot -r tank/kubernetes@restic-offsite",
     )?;
+    mark_datasets(&guest)?;
+    // Another job in this repository. A retention by days would keep only two of the three.
+    guest.shell(&format!(
+        "{RESTIC} init
+         for hour in 10 11 12; do {RESTIC} backup --host odin --time \"2020-01-01 $hour:00:00\" /etc/password; done"
+    ))?;
     guest.wait(&guest.spawn(&["sh", "-ec", &pod])?, 10 * TIMEOUT)?;
     assert!(!guest.shell("zfs list -t all")?.contains("@restic"));
-    let restored = guest.shell(
-        "restic -q -r /usb/restic -p /etc/password restore latest --target /run/restored >/dev/null
-         cd /run/restored && grep -r . tank | sort",
-    )?;
+    let others = guest.shell(&format!("{RESTIC} snapshots --json --path /etc/password"))?;
+    assert_eq!(others.matches("short_id").count(), 3, "{others}");
+    let restored = guest.shell(&format!(
+        "{RESTIC} restore latest --target /run/restored >/dev/null
+         cd /run/restored && grep -r . tank | sort"
+    ))?;
     assert_eq!(
         restored.trim(),
         "tank/kubernetes/pvc-unused/file:unused\ntank/kubernetes/pvc-used/file:used\ntank/photos/cat:cat"
     );
     assert_eq!(seen(&once(&guest)?, "tank/photos")?, (true, true));
     guest.no_kernel_fault()
+}
+
+/// Marks a claim as needing no backup, and receives a marked copy of it. The manual's command
+/// refuses the datasets above, so the parent of the claims is marked against that advice.
+fn mark_datasets(guest: &Guest) -> Result<()> {
+    const SCRATCH: &str = "tank/kubernetes/pvc-scratch";
+    let mark = documented(MARKING[0], "zfs set")?.replace("sudo ", "");
+    for dataset in ["tank", "tank/kubernetes", SCRATCH] {
+        guest.shell(&mark.replace("DATASET", dataset))?;
+    }
+    let marked = guest.shell("zfs get -H -r -s local -o name gjallarhorn:backup tank")?;
+    assert_eq!(marked.trim(), SCRATCH);
+    guest.shell(&format!(
+        "zfs snapshot {SCRATCH}@sent && zfs send -p {SCRATCH}@sent | zfs receive tank/kubernetes/pvc-received
+         zfs set gjallarhorn:backup=none tank/kubernetes"
+    ))?;
+    Ok(())
 }
