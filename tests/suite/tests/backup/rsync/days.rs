@@ -38,7 +38,8 @@ fn tools() -> Result<[TempDir; 2]> {
     shell(
         alpine.path(),
         &format!(
-            "for tool in awk cat cut grep head mktemp mv rm sed touch wc; do ln -s \"$(find '{busybox}' -name busybox -type f)\" $tool; done"
+            "for tool in awk cat cut grep head mktemp mv rm sed touch wc; do ln -s \"$(find '{busybox}' -path '*/bin/busybox' -type f)\" $tool; done
+             ./awk --help 2>&1 | grep BusyBox"
         ),
     )?;
     Ok([temporary()?, alpine])
