@@ -13,9 +13,10 @@ const PAGE: &str = "docs/restore.md";
 const TRIAL: &str = "## Restore from a backup of Velero";
 const NAMESPACE: &str = "### A namespace that is gone";
 
+/// As with a database, only its owner may enter one of the claims.
 const FILES: &str = "
 in_photos 'mkdir -m 700 /data/library/2026 && head -c 3000000 /dev/urandom >/data/library/2026/cat.jpg && echo nn >/data/config/language'
-in_photos 'chown -R 911 /data/library/2026 && echo small >/cache/thumbnail'
+in_photos 'chown -R 911 /data/library && chmod 700 /data/library && echo small >/cache/thumbnail'
 in_notes 'echo milk >/data/text/shopping'
 echo film >/var/lib/share/film
 ";
@@ -184,10 +185,14 @@ fn a_pruned_namespace_and_a_deleted_claim_come_back() -> Result<()> {
     )?;
     assert!(!home.shell("photos")?.contains("/data/"));
     let app = blocks(PAGE, "### The claims of one app")?.join("\n");
+    // They replace the three blocks of steps 3 and 4.
+    let mut steps = blocks(PAGE, NAMESPACE)?;
+    steps.splice(2..5, [app]);
+    let steps = steps.join("\n");
     home.shell(&format!(
-        "flux suspend kustomization apps && flux -n media suspend helmrelease photos
-         {app}
-         flux resume kustomization apps && flux -n media resume helmrelease photos && await_apps"
+        "flux -n media suspend helmrelease photos
+         {steps}
+         flux -n media resume helmrelease photos && await_apps"
     ))?;
     home.follows_git("right")?;
     assert_eq!(home.shell("photos")?, photos);
@@ -201,7 +206,7 @@ fn save_the_keys(home: &Home) -> Result<()> {
     let said = home.shell(&format!(
         r#"cd "$work/home"
            save() {{ {save}; }}
-           save >&2 && sleep 1 && save >&2
+           {{ save && sleep 1 && save; }} >/dev/null
            KUBECONFIG=/dev/null save 2>/dev/null || echo refused
            git status --porcelain
            for file in ~/sealed-secrets-keys-*; do stat -c %a "$file" && grep -c 'tls.key:' "$file"; done"#
