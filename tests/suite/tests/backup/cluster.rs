@@ -23,7 +23,7 @@ impl Node {
         let (server, now) = (ApiServer::start()?, unix_now());
         server.define_backups()?;
         server.apply(&rights()?)?;
-        server.shell(&kubeconfig_as_documented()?)?;
+        server.shell(&kubeconfig_as_documented()?.replace("~/", ""))?;
         let root = server.folder().join("root");
         for folder in [
             "etc/rancher/k3s",
