@@ -11,6 +11,7 @@ mod drill;
 mod kopia;
 pub(crate) mod kubernetes;
 mod minio;
+mod repair;
 mod rsync;
 mod velero;
 
@@ -268,17 +269,7 @@ fn a_repository_without_its_packs_rings_until_it_is_repaired_as_its_runbook_says
     })?;
     assert!(damaged.rang());
 
-    photos.run(&documented(
-        "rules/runbooks/BackupDamaged.md",
-        "## Repair a pack or the index",
-    )?)?;
-    photos.restic(&[
-        "backup",
-        "--force",
-        "--host",
-        "odin",
-        &photos.path("photos").display().to_string(),
-    ])?;
+    photos.repair()?;
     world.phone("its end", |message| {
         message.id == damaged.id && message.content().starts_with('✅')
     })?;

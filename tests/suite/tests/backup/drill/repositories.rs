@@ -82,22 +82,47 @@ impl Cluster {
 
     /// Runs a section of the runbook for a namespace.
     fn follow(&self, section: &str, namespace: &str) -> Result<String> {
-        let mut commands = documented(RUNBOOK, section)?;
+        self.fill_in(documented(RUNBOOK, section)?, namespace)
+    }
+
+    /// Runs commands of the runbook with this cluster's names.
+    fn fill_in(&self, mut commands: String, namespace: &str) -> Result<String> {
         for (placeholder, value) in [
             ("NAMESPACE", namespace),
             ("BACKUP", "monday"),
             ("STORE", "minio/velero"),
             ("LOCATION", "default"),
             ("SCHEDULE", "apps"),
+            ("SERVER", "10.90.0.1:9000"),
+            ("BUCKET", "velero"),
+            ("KEY", "velero"),
+            ("SECRET", "velero-secret"),
         ] {
             commands = commands.replace(placeholder, value);
         }
         self.in_store(&format!("cd \"$work\"\nexec 2>&1\n{commands}"))
     }
 
+    /// Whether the runbook's trial calls the claim whole. Only then it brings back the app's file.
     fn restores(&self, namespace: &str) -> Result<bool> {
-        let said = self.follow("### Confirm it with a restore", namespace)?;
-        Ok(said.contains("status: Completed"))
+        let objects = || self.shell("kubectl get namespaces,pvc,restores.velero.io -A -o name");
+        let before = objects()?;
+        let commands = [
+            r#"kopia() { HOME=$work KOPIA_CHECK_FOR_UPDATES=false "$GJALLARHORN_KOPIA" "$@"; }"#,
+            &documented(RUNBOOK, "### Connect kopia")?,
+            &documented(RUNBOOK, "### Confirm it with a restore")?,
+            "if kubectl -n NAMESPACE exec app -- cat /data/file | cmp - */file; then echo is-equal; fi",
+            "SNAPSHOT=$(kopia snapshot list --all --json | jq -r '.[0].id')",
+            &documented(RUNBOOK, "### Save the files that you need")?
+                .replace("SNAPSHOT", "$SNAPSHOT"),
+        ];
+        let said = self.fill_in(commands.join("\n"), namespace)?;
+        println!("{said}");
+        let is_whole = said.contains("whole: ");
+        assert_eq!(said.contains("FAILED: "), !is_whole);
+        assert_eq!(said.contains("is-equal"), is_whole);
+        assert_eq!(objects()?, before);
+        Ok(is_whole)
     }
 }
 
