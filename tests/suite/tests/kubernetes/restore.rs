@@ -141,7 +141,7 @@ fn a_trial_brings_the_files_and_leaves_the_original_alone() -> Result<()> {
     assert!(said.contains("NOT restored share"), "{said}");
     let kinds = home.shell(
         r#"kinds=$(kubectl api-resources --namespaced --verbs list -o name | paste -sd ,)
-           kubectl -n media-scratch get "$kinds" --selector velero.io/restore-name -o 'jsonpath={range .items[*]}{.kind}{"\n"}{end}' | sort -u"#,
+           kubectl -n media-scratch get "$kinds" --selector velero.io/restore-name -o 'jsonpath={range .items[*]}{.kind}{"\n"}{end}' 2>/dev/null | sort -u"#,
     )?;
     assert_eq!(kinds.trim(), "PersistentVolumeClaim\nPod");
     // A second trial would show the files of the first.
