@@ -11,6 +11,7 @@ import yaml
 
 # Which part installs the kinds that Kubernetes does not have.
 CRDS = {"SealedSecret": "sealed-secrets", "ClusterIssuer": "cert-manager", "Middleware": "ingress"}
+HOSTNAME = "kubernetes.io/hostname"
 
 
 def main(folder: Path, readme: str) -> list[str]:
@@ -24,6 +25,7 @@ def main(folder: Path, readme: str) -> list[str]:
         if row not in readme:
             found.append(f"README.md: the row of {name} must begin with: {row}")
         found += [f"{name}: a Secret that is not encrypted" for one in objects if one["kind"] == "Secret"]
+    found += places(values(parts["monitoring"]), values(parts["gjallarhorn"])["router"])
     config = values(parts["monitoring"])["alertmanager"]["config"]
     (folder / "alertmanager.yml").write_text(yaml.safe_dump(config))
     (folder / "gjallarhorn-values.yml").write_text(yaml.safe_dump(values(parts["gjallarhorn"])))
@@ -40,6 +42,23 @@ def values(objects: list[dict]) -> dict:
 
 def merged(base: dict, over: dict) -> dict:
     return base | {key: merged(base.get(key, {}), value) if isinstance(value, dict) else value for key, value in over.items()}
+
+
+def places(stack: dict, router: dict) -> list[str]:
+    """Prometheus and Alertmanager run where the routers do. A node that joins again has only the labels that its kubelet sets."""
+    routers = nodes(router) + (nodes(router["standby"]) if "standby" in router else [])
+    servers = [nodes(stack[name][f"{name}Spec"]) for name in ("prometheus", "alertmanager")]
+    if routers and servers == [routers, routers]:
+        return []
+    return [f"the routers select the hostnames {routers}, but Prometheus and Alertmanager {servers}"]
+
+
+def nodes(spec: dict) -> list[str]:
+    """The hostnames that a pod selects. There are none if it selects by another label."""
+    if "nodeSelector" in spec:
+        return list(spec["nodeSelector"].values()) if list(spec["nodeSelector"]) == [HOSTNAME] else []
+    terms = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"]
+    return [name for term in terms for one in term["matchExpressions"] if one["key"] == HOSTNAME for name in one["values"]]
 
 
 def order(name: str, objects: list[dict], parts: dict, needs: dict) -> list[str]:

@@ -14,13 +14,21 @@ mkdir "$work/flux-system"
 echo 'resources: []' >"$work/flux-system/kustomization.yaml"
 cp -rL deploy/helm/gjallarhorn "$work/chart"
 cmp deploy/gitops/flux.yaml deploy/cluster/parts/gjallarhorn/flux.yaml
-sed -i 's/^  # - parts/  - parts/' "$work/kustomization.yaml"
-sed -i 's/# backups: //' "$work/parts/gjallarhorn/release.yaml"
+# Runs the command of README.md that has this text, in the copy.
+documented() { # TEXT [SED-SCRIPT]
+  local command
+  command=$(grep "^    .*$1" deploy/cluster/README.md | sed "${2:-}")
+  (cd "$work" && bash -ec "$command")
+}
+for part in $(basename --multiple "$work"/parts/*/); do
+  grep -q "parts/$part.yaml" "$work/kustomization.yaml" || documented '>>kustomization.yaml' "s/cert-manager/$part/"
+done
+documented '# backups: '
 
 "$tools/kubectl" kustomize "$work" >"$work/flux.yaml"
 for part in "$work"/parts/*/; do
   part=$(basename "$part")
-  grep -q "name: $part$" "$work/flux.yaml" || fail "deploy/cluster/kustomization.yaml does not list the part $part"
+  grep -q "name: $part$" "$work/flux.yaml" || fail "deploy/cluster/parts/$part.yaml does not name the part $part"
   # Flux makes this file if a folder has none.
   [ -e "$work/parts/$part/kustomization.yaml" ] ||
     (cd "$work/parts/$part" && files=$(printf -- '- %s\n' *.yaml) && printf 'resources:\n%s\n' "$files" >kustomization.yaml)
@@ -35,8 +43,8 @@ tests/rig/peers/peer.sh amtool check-config "$work/alertmanager.yml" >/dev/null
 
 mkdir "$work/two"
 cp "$work"/*.yaml "$work/two"
+documented '# two-routers: '
 for part in gjallarhorn monitoring; do
-  sed -i 's/# two-routers: //' "$work/parts/$part/release.yaml"
   "$tools/kubectl" kustomize "$work/parts/$part" >"$work/two/$part.yaml"
 done
 python deploy/cluster/check.py "$work/two" deploy/cluster/README.md

@@ -21,7 +21,8 @@ spec:
     helm:
       valuesObject:
         discordSecret: discord
-        # router: {nodeSelector: {monitoring: "true"}} # choose the node before the first commit
+        router:
+          nodeSelector: {} # name its node by kubernetes.io/hostname before the first commit
         # Argo CD does not let a chart look for kube-prometheus-stack. For MicroK8s' addon: observability and kube-prom-stack.
         monitoring:
           namespace: monitoring

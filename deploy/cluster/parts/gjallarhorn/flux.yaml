@@ -25,4 +25,5 @@ spec:
   upgrade: {disableWait: true, strategy: {name: RetryOnFailure}}
   values:
     discordSecret: discord
-    # router: {nodeSelector: {monitoring: "true"}} # choose the node before the first commit
+    router:
+      nodeSelector: {} # name its node by kubernetes.io/hostname before the first commit

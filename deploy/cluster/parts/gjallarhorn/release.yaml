@@ -5,25 +5,25 @@ spec:
   values:
     router:
       # It must keep working while the node with the pool is down.
-      nodeSelector: {monitoring: "true"}
-      # With your time zone, warnings wait from 22:00 to 07:00.
-      # timeZone: Europe/Berlin
+      nodeSelector: {kubernetes.io/hostname: pi-1}
+      # With your time zone, such as Europe/Berlin, warnings wait from 22:00 to 07:00.
+      timeZone: ""
       tokenSecret: token
       # The pages of the router, such as http://pi-1:30193/wall.
       nodePort: 30193
-      # two-routers: standby: {enabled: true, nodePort: 30194}
+      # two-routers: standby: {enabled: true, nodePort: 30194, nodeSelector: {kubernetes.io/hostname: SECOND-NODE}}
       config:
         # The Watchdog arrives every minute. If it is missing for so long, you are notified that Prometheus or Alertmanager has failed.
         timing: {watchdog_after: 5m}
-        # For the links "I'm on it" and "Silence 4 h" in a message: the address of a node, or a name with a dot.
-        # external_url: http://192.168.1.11:30193
+        # For the links "I'm on it" and "Silence 4 h" in a message, add a line here, such as `external_url: http://192.168.1.11:30193`.
+        # It needs the address of a node, or a name with a dot.
         # two-routers: alertmanagers:
           # two-routers: - http://alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-0.alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-1.alertmanager-operated.monitoring:9093
     # Rules for kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
     monitoring: {namespace: monitoring, rules: {other_exporters: [kubernetes, certificates, gitops, stores, watchers]}}
-    # Uncomment this when the parts velero and offsite run: see README.md.
+    # A command in README.md turns this on, when the parts velero and offsite run.
     # Then you are notified if a backup is late or damaged.
     # backups: backup:
       # backups: enabled: true

@@ -23,7 +23,12 @@ spec:
     # Prometheus, Alertmanager and Grafana run away from the node with the pool: they must keep working while it is down.
     prometheus:
       prometheusSpec:
-        nodeSelector: {monitoring: "true"}
+        nodeSelector: {kubernetes.io/hostname: pi-1} # one-router
+        # two-routers: affinity: &two-nodes
+          # two-routers: nodeAffinity:
+            # two-routers: requiredDuringSchedulingIgnoredDuringExecution:
+              # two-routers: nodeSelectorTerms:
+                # two-routers: - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [pi-1, SECOND-NODE]}]
         # two-routers: replicas: 2
         # two-routers: podAntiAffinity: hard
         retention: 30d
@@ -40,7 +45,7 @@ spec:
           selector: {matchLabels: {app: minio, monitoring: "true"}}
           endpoints: [{port: http, path: /minio/v2/metrics/cluster}]
     grafana:
-      nodeSelector: {monitoring: "true"}
+      nodeSelector: {kubernetes.io/hostname: pi-1}
       # Whoever reaches Grafana may read it. OAuth2 Proxy decides who that is.
       grafana.ini: {auth.anonymous: {enabled: true, org_role: Viewer}}
 
@@ -93,7 +98,8 @@ spec:
 
     alertmanager:
       alertmanagerSpec:
-        nodeSelector: {monitoring: "true"}
+        nodeSelector: {kubernetes.io/hostname: pi-1} # one-router
+        # two-routers: affinity: *two-nodes
         # two-routers: replicas: 2
         # two-routers: podAntiAffinity: hard
         # Optional, because the part gjallarhorn brings these Secrets later.
