@@ -135,8 +135,8 @@ tests:
               <<: &app_update_failed
                 over: "web/cloud: failed update alert cleared"
                 action: >-
-                  See why the new pod does not start: `kubectl -n web get pods`. To go back: `kubectl -n
-                  web rollout undo deployment cloud`, or revert the change in Git.
+                  See why the new pod does not start: `kubectl -n web get pods`. Then fix it, or go back to
+                  the old version as the runbook says.
                 description: "Nobody notices yet. If the old pod stops, for example at a reboot, the app is down."
                 condition: 'max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"} == 1, "app", "$1", "deployment", "(.+)"))'
                 runbook_url: "/runbooks/AppUpdateFailed"
@@ -217,8 +217,7 @@ tests:
               <<: &volume_full
                 over: "web/data-db-0: full volume alert cleared"
                 action: >-
-                  Delete something in the app, or raise `spec.resources.requests.storage`: `kubectl -n web edit pvc
-                  data-db-0`.
+                  Delete something in the app, or enlarge the claim as the runbook says.
                 description: "A database on a full volume stops, and may not start again before there is space."
                 condition: '100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5'
                 runbook_url: "/runbooks/VolumeFull"

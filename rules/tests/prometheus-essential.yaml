@@ -41,7 +41,7 @@ tests:
               summary: "pi-1: Prometheus cannot compact its data, it stops storing next. Check its disk with df -h"
               <<: &prometheus_not_storing_2
                 over: "pi-1: Prometheus storage alert cleared"
-                action: "Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus -n 100`."
+                action: "Check the disk: `df -h`. The reason is in the log: `sudo journalctl -u prometheus -n 100`."
                 description: >-
                   Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert
                   can fire.
@@ -67,8 +67,8 @@ tests:
               <<: &alertmanager_not_sending
                 over: "pi-1: Alertmanager webhook, failed messages alert cleared"
                 action: >-
-                  Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router,
-                  compare both tokens: `gjallarhorn-router check`.
+                  Read the reason: `sudo journalctl -u prometheus-alertmanager -n 50`. If it is the router,
+                  compare both tokens: `sudo gjallarhorn-router check`.
                 description: "Alertmanager has failed to deliver by webhook for 15 min. It keeps trying."
                 condition: 'increase(alertmanager_notifications_failed_total[10m]) > 0'
                 runbook_url: >-

@@ -46,7 +46,7 @@ tests:
               evidence: "fault 3840 3840 RoleMissing/critical/gjallarhorn-exporter/odin/zfs\ninterval 60"
               summary: "odin: answers without ZFS, its pools are not monitored. Is another machine at its address?"
               over: "odin: missing ZFS alert cleared"
-              action: "See which machine answers: `ssh odin hostname`. If it is the right one, run `modprobe zfs` there."
+              action: "See which machine answers: `ssh odin hostname`. If it is the right one, run `sudo modprobe zfs` there."
               description: This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
               condition: 'gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0'
               runbook_url: /runbooks/RoleMissing

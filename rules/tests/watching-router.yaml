@@ -20,7 +20,7 @@ tests:
               evidence: "fault 360 360 RouterDown/critical/gjallarhorn-router/pi-2\ninterval 15"
               summary: "pi-2: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs"
               over: "pi-2: router down alert cleared"
-              action: "On pi-2: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`."
+              action: "On pi-2: `systemctl status gjallarhorn-router`, then `sudo journalctl -u gjallarhorn-router -n 50`."
               description: >-
                 While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct
                 its scrape job.
@@ -63,9 +63,9 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-router, instance: pi-2, target: discord}
             exp_annotations:
               evidence: "fault 240 240 RouterOldestUndelivered/warning/gjallarhorn-router/pi-2/discord\ninterval 15"
-              summary: "pi-2: a message to discord has been waiting for 3m 15s. Run gjallarhorn-router explain"
+              summary: "pi-2: a message to discord has been waiting for 3m 15s. Run sudo gjallarhorn-router explain"
               over: "pi-2: discord, late messages alert cleared"
-              action: "See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`."
+              action: "See the reason: `sudo gjallarhorn-router explain`, or `sudo journalctl -u gjallarhorn-router -n 50`."
               description: >-
                 The router cannot deliver to discord at the moment. It keeps retrying and marks the message as late.
               condition: 'max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > 120'
@@ -90,8 +90,8 @@ tests:
               summary: "pi-2: discord rejects all messages. Check its webhook address or password"
               over: "pi-2: discord, rejected messages alert cleared"
               action: >-
-                See the reason: `journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it:
-                `gjallarhorn-router send-test`.
+                See the reason: `sudo journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it:
+                `sudo gjallarhorn-router send-test`.
               description: >-
                 discord rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is
                 wrong. No alert gets there until this is fixed.
@@ -137,10 +137,10 @@ tests:
           - exp_labels: &router {severity: warning, job: gjallarhorn-router, instance: pi-2}
             exp_annotations:
               evidence: "fault 60 60 RouterDeadLetters/warning/gjallarhorn-router/pi-2\ninterval 15"
-              summary: "pi-2: 1 message could not be delivered, the router gave up. Run gjallarhorn-router explain"
+              summary: "pi-2: 1 message could not be delivered, the router gave up. Run sudo gjallarhorn-router explain"
               <<: &dead
                 over: "pi-2: undelivered messages alert cleared"
-                action: "Read the messages and the reason: `gjallarhorn-router explain`."
+                action: "Read the messages and the reason: `sudo gjallarhorn-router explain`."
                 description: >-
                   The target rejected the message for good, or could not be reached for a whole day. Nobody was notified.
                 condition: 'max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))'
@@ -149,5 +149,5 @@ tests:
         eval_time: 2m30s
         exp_alerts:
           - exp_labels: *router
-            exp_annotations: {evidence: "fault 150 150 RouterDeadLetters/warning/gjallarhorn-router/pi-2\ninterval 15", summary: "pi-2: 2 messages could not be delivered, the router gave up. Run gjallarhorn-router explain", <<: *dead}
+            exp_annotations: {evidence: "fault 150 150 RouterDeadLetters/warning/gjallarhorn-router/pi-2\ninterval 15", summary: "pi-2: 2 messages could not be delivered, the router gave up. Run sudo gjallarhorn-router explain", <<: *dead}
       - {alertname: RouterDeadLetters, eval_time: 1h5m, exp_alerts: []}

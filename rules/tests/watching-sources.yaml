@@ -79,9 +79,9 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, role: zfs}
             exp_annotations:
               evidence: "fault 300 300 RoleMissing/critical/gjallarhorn-exporter/odin/zfs\ninterval 15"
-              summary: "odin: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs"
+              summary: "odin: ZFS is not loaded any more, all its pools are unavailable. Run sudo modprobe zfs"
               over: "odin: missing ZFS alert cleared"
-              action: "Run `modprobe zfs`. If it fails, install the module as the runbook says. Then reboot, which imports the pools."
+              action: "Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools."
               description: >-
                 This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
               condition: 'gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0'
@@ -278,8 +278,8 @@ tests:
               summary: "odin: helper process for zfs pool_stats died. Check dmesg -T, then restart the exporter"
               over: "odin: zfs pool_stats, dead helper alert cleared"
               action: >-
-                Check for a kernel crash: `sudo dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none: `systemctl restart
-                gjallarhorn-exporter`.
+                Check for a kernel crash: `sudo dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none, restart the exporter as
+                the runbook says.
               description: >-
                 The child process that makes the kernel calls is gone. The exporter does not start a new one: after
                 a kernel crash it would hang.
@@ -303,9 +303,9 @@ tests:
           - exp_labels: {severity: warning, job: prometheus, instance: "pi-1:9090", rule_group: /etc/prometheus/zfs.yaml;gjallarhorn-zfs}
             exp_annotations:
               evidence: "fault 360 360 RulesFailing/warning/prometheus/pi-1:9090//etc/prometheus/zfs.yaml;gjallarhorn-zfs\ninterval 15"
-              summary: "pi-1: rules in gjallarhorn-zfs fail, alerts may be missing. Run journalctl -u prometheus"
+              summary: "pi-1: rules in gjallarhorn-zfs fail, alerts may be missing. Read the log of Prometheus"
               over: "pi-1: gjallarhorn-zfs, failing rules alert cleared"
-              action: "Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`."
+              action: "Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`."
               description: >-
                 Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
               condition: 'increase(prometheus_rule_evaluation_failures_total[3m]) > 0'

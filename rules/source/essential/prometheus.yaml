@@ -45,7 +45,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: Prometheus storage alert cleared
           action: >-
-            Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus -n 100`.
+            Check the disk: `df -h`. The reason is in the log: `sudo journalctl -u prometheus -n 100`.
           description: >-
             Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert can fire.
           runbook_url: /runbooks/PrometheusNotStoring
@@ -74,8 +74,8 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: Alertmanager {{ $labels.integration }}, failed messages alert cleared
           action: >-
-            Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens:
-            `gjallarhorn-router check`.
+            Read the reason: `sudo journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens:
+            `sudo gjallarhorn-router check`.
           description: >-
             Alertmanager has failed to deliver by {{ $labels.integration }} for ${for}. It keeps trying.
           runbook_url: /runbooks/AlertmanagerNotSending

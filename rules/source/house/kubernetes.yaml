@@ -154,8 +154,8 @@ groups:
           over: >-
             {{ $labels.namespace }}/{{ $labels.app }}: failed update alert cleared
           action: >-
-            See why the new pod does not start: `kubectl -n {{ $labels.namespace }} get pods`. To go back:
-            `kubectl -n {{ $labels.namespace }} rollout undo deployment {{ $labels.app }}`, or revert the change in Git.
+            See why the new pod does not start: `kubectl -n {{ $labels.namespace }} get pods`. Then fix it, or go back to the old
+            version as the runbook says.
           description: >-
             Nobody notices yet. If the old pod stops, for example at a reboot, the app is down.
           runbook_url: /runbooks/AppUpdateFailed
@@ -237,8 +237,7 @@ groups:
           over: >-
             {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: full volume alert cleared
           action: >-
-            Delete something in the app, or raise `spec.resources.requests.storage`:
-            `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.
+            Delete something in the app, or enlarge the claim as the runbook says.
           description: >-
             A database on a full volume stops, and may not start again before there is space.
           runbook_url: /runbooks/VolumeFull
