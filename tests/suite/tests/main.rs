@@ -52,6 +52,7 @@ mod secrets;
 mod setup;
 mod sick_node;
 mod silenced;
+mod steps;
 mod storm;
 mod tls;
 mod troubles;

@@ -5,8 +5,8 @@ use std::path::Path;
 
 use anyhow::Result;
 use clap::error::ErrorKind;
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
+use crate::runbook::{self, Code, Form};
 use crate::tree;
 
 /// Words that end a command in a line of shell.
@@ -55,36 +55,30 @@ pub fn of_checkout(root: &Path) -> Result<Vec<Line>> {
 /// begins like YAML. Elsewhere in the text, only commands of our programs are found.
 #[must_use]
 pub fn lines(document: &Path, text: &str) -> Vec<Line> {
-    let (mut found, mut block, mut is_shell) = (Vec::new(), String::new(), false);
-    for (event, range) in Parser::new(text).into_offset_iter() {
-        let commands = match event {
-            Event::Start(Tag::CodeBlock(kind)) => {
-                block.clear();
-                is_shell = !matches!(kind, CodeBlockKind::Fenced(language) if !["", "sh"].contains(&&*language));
-                continue;
-            }
-            Event::Text(part) => {
-                block.push_str(&part);
-                continue;
-            }
-            Event::End(TagEnd::CodeBlock) if is_shell && !is_yaml(&block) => commands(&block),
-            Event::End(TagEnd::CodeBlock) => {
-                block.lines().filter_map(ours).map(str::to_owned).collect()
-            }
-            Event::Code(span) => ours(&span).into_iter().map(str::to_owned).collect(),
-            _ => continue,
+    let mut found = Vec::new();
+    for code in runbook::code(text) {
+        let commands = if is_shell(&code) {
+            commands(&code.text)
+        } else {
+            let lines = code.text.lines();
+            lines.filter_map(ours).map(str::to_owned).collect()
         };
-        let place = format!(
-            "{}:{}",
-            document.display(),
-            1 + text[..range.start].matches('\n').count()
-        );
         found.extend(commands.into_iter().map(|text| Line {
-            place: place.clone(),
+            place: format!("{}:{}", document.display(), code.line),
             text,
         }));
     }
     found
+}
+
+/// Whether it is a block of shell.
+#[must_use]
+pub fn is_shell(code: &Code) -> bool {
+    match &code.form {
+        Form::Span => false,
+        Form::Fenced(language) if !["", "sh"].contains(&language.as_str()) => false,
+        _ => !is_yaml(&code.text),
+    }
 }
 
 /// The command of one of our programs in a line of any language, such as a crontab.
