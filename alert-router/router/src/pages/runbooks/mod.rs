@@ -2,6 +2,7 @@
 //! works without the internet.
 
 mod commands;
+mod procedures;
 mod values;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,6 +18,7 @@ use commands::{Command, Part};
 pub(super) use values::Values;
 
 const PATH: &str = "/runbooks";
+const FOLDER: &str = "rules/runbooks/";
 /// A display on the wall shows alerts again after five minutes.
 pub const BACK: &str = "300;url='/wall'";
 
@@ -100,6 +102,8 @@ pub(super) struct Filled {
     pub(super) has_open: bool,
     /// The commands of the packages in whose place it shows those of the chart.
     replaced: BTreeSet<String>,
+    /// The procedures that it links to, in the order of the links.
+    procedures: Vec<procedures::Procedure>,
 }
 
 /// The end of a runbook with the chart's commands. A house may have hosts with the packages too.
@@ -146,9 +150,98 @@ impl Filled {
         }
         Command(&parts).to_string()
     }
+
+    /// The address of a document that the router shows itself. A procedure becomes a part of this
+    /// page.
+    fn own_link(&mut self, file: &str) -> Option<String> {
+        let (page, anchor) = file.split_at(file.find('#').unwrap_or(file.len()));
+        if let Some(name) = page.strip_prefix(FOLDER) {
+            let name = name.trim_end_matches(".md");
+            // This page has the alert's values, and the runbook's own page does not.
+            if name == self.name && !anchor.is_empty() {
+                return Some(anchor.to_owned());
+            }
+            return path(name).map(|path| path + anchor);
+        }
+        let procedure = procedures::find(file)?;
+        if !self.procedures.contains(&procedure) {
+            self.procedures.push(procedure);
+        }
+        Some(anchor.to_owned())
+    }
+
+    /// Adds Markdown of a page. A link to another document of the project becomes text, unless the
+    /// router has that document, or `published` has a URL for it.
+    fn add(
+        &mut self,
+        page: &str,
+        markdown: &str,
+        values: Option<Values<'_>>,
+        published: fn(&str) -> Option<String>,
+    ) {
+        let mut unpublished = None;
+        let mut is_code = false;
+        let mut is_title = false;
+        let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter();
+        let events = events.filter_map(|(event, range)| match event {
+            Event::Start(Tag::Heading {
+                level: HeadingLevel::H1,
+                ..
+            })
+            | Event::End(TagEnd::Heading(HeadingLevel::H1)) => {
+                is_title = !is_title;
+                None
+            }
+            _ if is_title => None,
+            Event::Start(Tag::Heading { level, .. }) => {
+                let anchor = procedures::anchor(&markdown[range]);
+                Some(Event::Html(format!(r#"<{level} id="{anchor}">"#).into()))
+            }
+            Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => {
+                is_code = !is_code;
+                Some(event)
+            }
+            // Each line is an element, so that a long one is indented where it wraps.
+            Event::Text(lines) if is_code => {
+                let lines = lines
+                    .split_inclusive('\n')
+                    .map(|line| format!("<span>{}</span>", self.command(line, values)));
+                Some(Event::InlineHtml(lines.collect::<String>().into()))
+            }
+            // A single word is no command: the text speaks about it.
+            Event::Code(code) if code.contains([' ', '/']) => Some(Event::InlineHtml(
+                format!("<code>{}</code>", self.command(&code, values)).into(),
+            )),
+            Event::Start(Tag::Link {
+                link_type,
+                dest_url,
+                title,
+                id,
+            }) if !dest_url.contains("://") => {
+                let file = procedures::resolved(page, &dest_url);
+                let Some(url) = self.own_link(&file).or_else(|| published(&file)) else {
+                    unpublished = Some(file);
+                    return None;
+                };
+                Some(Event::Start(Tag::Link {
+                    link_type,
+                    dest_url: url.into(),
+                    title,
+                    id,
+                }))
+            }
+            Event::End(TagEnd::Link) => Some(unpublished.take().map_or(event, |file| {
+                Event::Text(format!(" ({file} in the manual)").into())
+            })),
+            other => Some(other),
+        });
+        let mut body = String::new();
+        html::push_html(&mut body, events);
+        self.html += &body;
+    }
 }
 
-/// A link to another document of the project becomes text, unless `published` has a URL for it.
+/// The runbook, and below it each procedure that it leads to.
 fn to_html(
     name: &str,
     markdown: &str,
@@ -159,70 +252,19 @@ fn to_html(
         name: name.to_owned(),
         ..Filled::default()
     };
-    let (mut unpublished, mut is_code, mut is_title) = (None, false, false);
-    let events =
-        Parser::new_ext(markdown, Options::ENABLE_TABLES).filter_map(|event| match event {
-            Event::Start(Tag::Heading {
-                level: HeadingLevel::H1,
-                ..
-            })
-            | Event::End(TagEnd::Heading(HeadingLevel::H1)) => {
-                is_title = !is_title;
-                None
-            }
-            _ if is_title => None,
-            Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => {
-                is_code = !is_code;
-                Some(event)
-            }
-            // Each line is an element, so that a long one is indented where it wraps.
-            Event::Text(lines) if is_code => {
-                let lines = lines
-                    .split_inclusive('\n')
-                    .map(|line| format!("<span>{}</span>", filled.command(line, values)));
-                Some(Event::InlineHtml(lines.collect::<String>().into()))
-            }
-            // A single word is no command: the text speaks about it.
-            Event::Code(code) if code.contains([' ', '/']) => Some(Event::InlineHtml(
-                format!("<code>{}</code>", filled.command(&code, values)).into(),
-            )),
-            Event::Start(Tag::Link {
-                link_type,
-                dest_url,
-                title,
-                id,
-            }) if !dest_url.contains("://") => {
-                let file = source_path(&dest_url);
-                let url = path(dest_url.trim_end_matches(".md")).or_else(|| published(&file));
-                unpublished = url.is_none().then_some(file);
-                Some(Event::Start(Tag::Link {
-                    link_type,
-                    dest_url: url?.into(),
-                    title,
-                    id,
-                }))
-            }
-            Event::End(TagEnd::Link) => Some(unpublished.take().map_or(event, |file| {
-                Event::Text(format!(" ({file} in the manual)").into())
-            })),
-            other => Some(other),
-        });
-    let mut body = String::new();
-    html::push_html(&mut body, events);
+    let page = format!("{FOLDER}{name}.md");
+    filled.add(&page, markdown, values, published);
+    // A procedure can add further ones to the list.
+    let mut next = 0;
+    while let Some(procedure) = filled.procedures.get(next).cloned() {
+        filled.html += "<hr>\n";
+        filled.add(&procedure.page, procedure.markdown, values, published);
+        next += 1;
+    }
     if !filled.replaced.is_empty() {
-        body += &Replaced(&filled.replaced).to_string();
+        filled.html += &Replaced(&filled.replaced).to_string();
     }
-    Filled {
-        html: body,
-        ..filled
-    }
-}
-
-/// The path in the sources of what a runbook links to.
-fn source_path(link: &str) -> String {
-    format!("rules/runbooks/{link}")
-        .replace("runbooks/../", "")
-        .replace("rules/../", "")
+    filled
 }
 
 #[cfg(test)]
@@ -246,14 +288,42 @@ mod tests {
     #[test]
     fn every_value_has_its_placeholder_in_its_runbook() {
         for (name, text) in values::rows().filter(|(name, _)| !name.ends_with('*')) {
-            let runbook = RUNBOOKS
-                .get_file(format!("{name}.md"))
-                .and_then(|file| file.contents_utf8());
+            let runbook = RUNBOOKS.get_file(format!("{name}.md")).unwrap();
+            let procedures = filled(name, None).unwrap().procedures;
+            let mut parts = procedures.iter().map(|procedure| procedure.markdown);
             assert!(
-                runbook.is_some_and(|runbook| runbook.contains(text)),
+                runbook.contents_utf8().unwrap().contains(text)
+                    || parts.any(|part| part.contains(text)),
                 "{text} in {name}"
             );
         }
+    }
+
+    #[test]
+    fn each_procedure_of_a_runbook_is_on_its_page_without_the_internet() {
+        for file in RUNBOOKS.files() {
+            let name = file.path().file_stem().unwrap().to_str().unwrap();
+            let page = to_html(name, file.contents_utf8().unwrap(), None, |_| None).html;
+            assert!(!page.contains("(docs/procedures/"), "{name}: {page}");
+            for link in page.split(r##"href="#"##).skip(1) {
+                let anchor = link.split('"').next().unwrap();
+                let headings = page.matches(&format!(r#" id="{anchor}">"#)).count();
+                assert_eq!(headings, 1, "#{anchor} in {name}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_procedure_has_the_values_of_the_alert() {
+        let labels = [("pool".into(), "usb".into())].into();
+        let values = Values {
+            labels: &labels,
+            action: "",
+        };
+        let page = filled("ZfsPoolMissing", Some(values)).unwrap().html;
+        let (runbook, procedure) = page.split_once(r#"<h2 id="import-a-pool">"#).unwrap();
+        assert!(runbook.contains(r##"href="#import-a-pool""##), "{page}");
+        assert!(procedure.contains(r#"<var title="POOL">usb<"#), "{page}");
     }
 
     #[test]

@@ -128,10 +128,10 @@ impl<'a> Values<'a> {
     /// device that the alert has for its pool.
     pub(super) fn with_new_device(self, line: &str) -> Option<String> {
         const WHOLE: &str = "/dev/disk/by-id/NEW";
-        let pool = self
-            .labels
-            .get("pool")
-            .filter(|_| line.trim_start().starts_with("zpool "))?;
+        if !without_sudo(line).starts_with("zpool ") {
+            return None;
+        }
+        let pool = self.labels.get("pool")?;
         let is_of_pool = |command: &&str| {
             command.contains(&format!(" {pool} ")) || command.contains(&format!(" '{pool}' "))
         };
@@ -154,7 +154,8 @@ impl<'a> Values<'a> {
     /// The disk in commands such as `zpool replace tank 9184716305528843071 NEW`, if all name the
     /// same.
     fn guid(self, pool: &str) -> Option<&'a str> {
-        let guid = |command: &'a str| match command.split(' ').collect::<Vec<_>>()[..] {
+        let guid = |command: &'a str| match without_sudo(command).split(' ').collect::<Vec<_>>()[..]
+        {
             [
                 "zpool",
                 "replace" | "online" | "clear" | "remove",
@@ -168,6 +169,10 @@ impl<'a> Values<'a> {
         let first = guids.next()?;
         guids.all(|other| other == first).then_some(first)
     }
+}
+
+fn without_sudo(command: &str) -> &str {
+    command.trim_start().trim_start_matches("sudo ")
 }
 
 #[cfg(test)]
