@@ -25,7 +25,7 @@ tests:
               summary: "photos: backup running for 9 h, usually 20 min. Is it stuck?"
               over: "photos: long backup run alert cleared"
               action: >-
-                Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.
+                Look whether it still reads or writes: `systemctl status UNIT`, `sudo iotop -o`. If it does not, stop it and start it again.
               description: "The next backup cannot start, or runs beside this one."
               condition: 'time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupTakesTooLong
@@ -46,8 +46,8 @@ tests:
               summary: "photos: last backup of pi-2:/home is dated 23 h ahead. Check the clocks"
               over: "photos: pi-2:/home, backup in the future alert cleared"
               action: >-
-                Compare `date` on the host that makes the backup and on odin. Correct the clock, then delete the backup with the wrong
-                time.
+                Compare `date` on the host that makes the backup and on odin. Correct the clock, then delete the backup with the wrong time,
+                as the runbook says.
               description: "It does not count before its time has come, so the backup may be reported as overdue."
               condition: 'backup_in_future_timestamp_seconds - time() > 0'
               runbook_url: /runbooks/BackupInFuture
@@ -69,9 +69,9 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
               evidence: "fault 7200 7200 BackupStaleLock/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
-              summary: "photos: 2 stale locks stop the next backup or its clean-up. Run restic unlock"
+              summary: "photos: 2 stale locks stop the next backup or its clean-up. Unlock the repository"
               over: "photos: stale lock alert cleared"
-              action: "`restic unlock` removes the locks of programs that do not run any more, and no others."
+              action: "Check that no job still runs, then remove the stale locks. The runbook has the command."
               description: "A run was interrupted and did not clean up."
               condition: 'backup_stale_locks > 0'
               runbook_url: /runbooks/BackupStaleLock
@@ -80,7 +80,7 @@ tests:
               evidence: "fault 7200 7200 BackupStaleLock/warning/gjallarhorn-exporter/odin/usb-disk\ninterval 900"
               summary: "usb-disk: 1 interrupted zfs receive, the next replication may fail. Resume or abort it"
               over: "usb-disk: stale lock alert cleared"
-              action: "Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy."
+              action: "Start the replication again. If it refuses to resume, the runbook has the steps."
               description: "A run was interrupted and did not clean up."
               condition: 'backup_stale_locks > 0'
               runbook_url: /runbooks/BackupStaleLock

@@ -19,7 +19,7 @@ tests:
               evidence: "fault 1260000 1260000 BackupSpaceLow/warning/gjallarhorn-exporter/odin/photos\ninterval 3600"
               summary: "photos: 150GiB left for backups, full within a week at this rate. Make room"
               over: "photos: low backup space alert cleared"
-              action: "See what uses the space, then delete old backups with the tool that made them, or add a disk."
+              action: "See what uses the space, then add a disk, or delete old backups as the runbook says."
               description: "The backups stop when the disk is full."
               condition: 'backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))'
               runbook_url: /runbooks/BackupSpaceLow
@@ -40,7 +40,7 @@ tests:
               summary: "photos: backups were last verified 35 days ago. Verify them again"
               over: "photos: overdue verification alert cleared"
               action: >-
-                Start the verification by hand: `gjallarhorn-exporter run --target photos --event verify -- COMMAND`. Then see why its
+                Start the verification by hand: `sudo gjallarhorn-exporter run --target photos --event verify -- COMMAND`. Then see why its
                 timer did not.
               description: "Damaged backups look good until somebody reads them."
               condition: 'floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35'

@@ -21,7 +21,7 @@ tests:
               summary: "odin: memory returned wrong data, files may get damaged. Shut down and replace the module"
               <<: &ecc_uncorrected
                 over: "odin: memory error alert cleared"
-                action: "Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down."
+                action: "Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down, as the runbook says."
                 description: >-
                   ECC memory found an error that it could not correct. What was read from there is
                   wrong, and may already be on a disk.

@@ -38,8 +38,7 @@ tests:
               summary: "pi-3: /boot is full, nothing can be saved there. See what is large with du"
               over: "pi-3: /boot, disk space alert cleared"
               action: >-
-                Find what is large: `sudo du -xh -t 10M "/boot" | sort -h | tail -20`. Remove old kernels with `sudo apt autoremove`, and
-                none by hand.
+                Find what is large: `sudo du -xh -t 10M "/boot" | sort -h | tail -20`. Delete no kernel by hand: the runbook has the steps.
               <<: *host_disk_filling
 
   - name: inodes run out
@@ -271,7 +270,8 @@ tests:
               summary: "odin: nfs-server.service failed and does not run. See systemctl status nfs-server.service"
               <<: &host_unit_failed
                 over: "odin: nfs-server.service, failed unit alert cleared"
-                action: "Read why: `sudo journalctl -u 'nfs-server.service' -n 50`. Then start it: `sudo systemctl restart 'nfs-server.service'`."
+                action: >-
+                  Read why: `sudo journalctl -u 'nfs-server.service' -n 50`. Then start it: `sudo systemctl start 'nfs-server.service'`.
                 description: "systemd has given up on this unit. It does not start again by itself."
                 condition: 'max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}) == 1'
                 runbook_url: "/runbooks/HostUnitFailed"

@@ -41,7 +41,7 @@ tests:
               summary: "odin: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver"
               over: "odin: memory driver alert cleared"
               action: >-
-                Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board
+                Load the driver for the memory controller: `sudo modprobe amd64_edac` on AMD; the runbook has those for Intel. A board
                 may have to show it first, in its firmware settings.
               description: >-
                 The memory has ECC, which corrects errors. Without the driver the kernel reports no error, corrected or
@@ -80,7 +80,7 @@ tests:
                 <<: &mains
                   action: >-
                     Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks
-                    before the battery is empty: `systemctl poweroff`.
+                    before the battery is empty. The runbook has the steps.
                   description: >-
                     The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
                   condition: 'house_ups_status{status="OB"} == 1'
@@ -105,7 +105,7 @@ tests:
               evidence: "fault 930 930 UpsBatteryLow/critical/rack\ninterval 30"
               summary: "rack: battery nearly empty, everything on it stops within minutes. Shut down now"
               over: "rack: low battery alert cleared"
-              action: "Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`."
+              action: "Shut down every server that the UPS supplies, those with disks first. The runbook has the command."
               description: There is no mains power, and the battery lasts only for a few minutes.
               condition: 'house_ups_status{status="LB"} == 1'
               runbook_url: /runbooks/UpsBatteryLow
@@ -141,8 +141,7 @@ tests:
               summary: "rack: battery is worn out, the next power cut stops everything. Order a new one"
               over: "rack: worn battery alert cleared"
               action: >-
-                Order the battery for this model; most can be replaced while the UPS runs. Then start a test:
-                `upscmd rack test.battery.start`.
+                Order the battery for this model; most can be replaced while the UPS runs. Then test the new one, as the runbook says.
               description: The UPS has tested its battery and asks for a new one.
               condition: 'house_ups_status{status="RB"} == 1'
               runbook_url: /runbooks/UpsBatteryOld
@@ -267,7 +266,7 @@ tests:
               over: "cloud: certificate alert cleared"
               <<: &certificate
                 action: >-
-                  See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.
+                  See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `sudo certbot renew`.
                 description: Certificates are renewed weeks before their end. This one was not.
                 condition: 'house_certificate_expiry_timestamp_seconds - time() < 7 * 86400'
                 runbook_url: /runbooks/WebsiteCertExpiring

@@ -76,7 +76,7 @@ tests:
               summary: "pi-2+pi-3: 2 hosts have the same machine-id. Give each its own"
               over: "machine-id: 3f2a, duplicate alert cleared"
               action: >-
-                On all but one: `rm /etc/machine-id /var/lib/dbus/machine-id`, then `systemd-machine-id-setup` and reboot.
+                Give all but one a new machine-id, one host at a time. The runbook has the steps.
               description: >-
                 An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts
                 for one.
@@ -106,7 +106,8 @@ tests:
               evidence: "fault 960 960 NodeNotConform/warning/gjallarhorn-exporter/pi-2/cgroup_memory\ninterval 60"
               summary: "pi-2: memory cgroup is off, memory limits of pods have no effect. Add cgroup_enable=memory"
               over: "pi-2: cgroup memory alert cleared"
-              action: "Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot."
+              action: >-
+                Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot as the runbook says.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
               condition: 'node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0'
@@ -118,7 +119,7 @@ tests:
               over: "pi-4: kernel 64bit alert cleared"
               action: >-
                 Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of
-                4 KiB. Then reboot.
+                4 KiB. Then reboot as the runbook says.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
               condition: 'node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0'
@@ -130,7 +131,7 @@ tests:
               over: "pi-3: page size expected alert cleared"
               action: >-
                 Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of
-                4 KiB. Then reboot.
+                4 KiB. Then reboot as the runbook says.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
               condition: 'node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0'

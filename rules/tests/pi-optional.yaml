@@ -136,7 +136,7 @@ tests:
               evidence: "fault 960 960 PiSoftTempLimit/info/gjallarhorn-exporter/pi-3\ninterval 60"
               summary: "pi-3: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the board"
               over: "pi-3: soft temperature limit alert cleared"
-              action: "Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot."
+              action: "Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot as the runbook says."
               description: "The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink."
               condition: 'rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)'
               runbook_url: /runbooks/PiSoftTempLimit
@@ -178,7 +178,7 @@ tests:
               evidence: "fault 1800 1800 PiFanGone/warning/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: fan was not detected at boot, nothing cools this board. Check its plug, then reboot"
               over: "odrerir: missing fan alert cleared"
-              action: "Push the plug in until it clicks, then reboot: the fan is only detected at boot."
+              action: "Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot."
               description: "This board had a fan within the last day and has now booted without it."
               condition: 'rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1'
               runbook_url: /runbooks/PiFanGone

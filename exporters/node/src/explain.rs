@@ -1,5 +1,4 @@
-//! The text of `explain node`: the values, their sources and age, and commands that correct a
-//! problem.
+//! The text of `explain node`: the values, their sources and age, and what corrects a problem.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -130,7 +129,7 @@ fn boot(view: &Readings, now: Timestamp, out: &mut String) {
             fix::name(cause.by),
             cause.file
         );
-        let _ = writeln!(out, "    To stop it: {}", fix::commands(cause));
+        let _ = writeln!(out, "    To stop it: {}", fix::steps(cause.by));
     }
     if causes.found.is_empty() && causes.complete {
         let _ = writeln!(

@@ -117,7 +117,7 @@ groups:
           action: >-
             ${find_mount}
             Find what is large: `sudo du -xh -t 10M ${quoted_folder} | sort -h | tail -20`.
-            {{- if match "^(/|/var|/var/log)?$" ${mount_point} }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
+            {{- if match "^(/|/var|/var/log)?$" ${mount_point} }} The runbook says what is safe to delete.{{ end }}
           description: >-
             Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
           runbook_url: /runbooks/HostDiskFull
@@ -165,7 +165,7 @@ groups:
           action: >-
             ${find_mount}
             Find what is large: `sudo du -xh -t 10M ${quoted_folder} | sort -h | tail -20`.
-            {{- if match "^/boot" ${mount_point} }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
+            {{- if match "^/boot" ${mount_point} }} Delete no kernel by hand: the runbook has the steps.{{ end }}
           description: Programs fail when they write to a full disk.
           runbook_url: /runbooks/HostDiskFilling
 

@@ -102,8 +102,8 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: memory driver alert cleared
           action: >-
-            Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to
-            show it first, in its firmware settings.
+            Load the driver for the memory controller: `sudo modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have
+            to show it first, in its firmware settings.
           description: >-
             The memory has ECC, which corrects errors. Without the driver the kernel reports no error, corrected or not.
           runbook_url: /runbooks/EccNotReported
@@ -129,7 +129,7 @@ groups:
             {{ or $labels.ups "UPS" }}: power cut alert cleared
           action: >-
             Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the
-            battery is empty: `systemctl poweroff`.
+            battery is empty. The runbook has the steps.
           description: >-
             The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
           runbook_url: /runbooks/MainsLost
@@ -154,7 +154,7 @@ groups:
           over: >-
             {{ or $labels.ups "UPS" }}: low battery alert cleared
           action: >-
-            Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.
+            Shut down every server that the UPS supplies, those with disks first. The runbook has the command.
           description: >-
             There is no mains power, and the battery lasts only for a few minutes.
           runbook_url: /runbooks/UpsBatteryLow
@@ -177,8 +177,7 @@ groups:
           over: >-
             {{ or $labels.ups "UPS" }}: worn battery alert cleared
           action: >-
-            Order the battery for this model; most can be replaced while the UPS runs. Then start a test:
-            `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.
+            Order the battery for this model; most can be replaced while the UPS runs. Then test the new one, as the runbook says.
           description: >-
             The UPS has tested its battery and asks for a new one.
           runbook_url: /runbooks/UpsBatteryOld
@@ -326,7 +325,7 @@ groups:
           over: >-
             {{ $labels.target }}: certificate alert cleared
           action: >-
-            See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.
+            See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `sudo certbot renew`.
           description: >-
             Certificates are renewed weeks before their end. This one was not.
           runbook_url: /runbooks/WebsiteCertExpiring

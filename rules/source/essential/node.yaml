@@ -38,7 +38,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: swap alert cleared
           action: >-
-            After `swapoff`, swap is back at the next boot. Get the commands that turn it off for good: `gjallarhorn-exporter explain node`.
+            See what turns it on at each boot: `gjallarhorn-exporter explain node`. The runbook has the commands that turn it off for good.
           description: >-
             Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does
             not refuse to run with swap.
@@ -66,8 +66,8 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: hostname alert cleared
           action: >-
-            See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one:
-            `sudo hostnamectl set-hostname NAME`.
+            See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one. The runbook has the
+            steps.
           description: >-
             Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
           runbook_url: /runbooks/NodeHostnameMismatch

@@ -53,7 +53,8 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: power supply alert cleared
           action: >-
-            Shut the board down. Then give it a short, thick cable and its official power supply.
+            Give it a short, thick cable and its official power supply. Shut down one board at a time for that, and on a node first ask
+            `gjallarhorn-exporter safe-to-stop NODE`.
           description: >-
             The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets
             the board.

@@ -164,7 +164,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: memory error alert cleared
           action: >-
-            Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down.
+            Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down, as the runbook says.
           description: >-
             ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
           runbook_url: /runbooks/EccUncorrected
@@ -277,7 +277,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared
           action: >-
-            Read why: `sudo journalctl -u '{{ $labels.name }}' -n 50`. Then start it: `sudo systemctl restart '{{ $labels.name }}'`.
+            Read why: `sudo journalctl -u '{{ $labels.name }}' -n 50`. Then start it: `sudo systemctl start '{{ $labels.name }}'`.
           description: >-
             systemd has given up on this unit. It does not start again by itself.
           runbook_url: /runbooks/HostUnitFailed

@@ -35,16 +35,13 @@ fn places_with(pattern: &str) -> Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-/// The pages with the command that marks a dataset. `guest::read_back` runs it.
-pub(crate) const MARKING: [&str; 2] =
-    ["docs/backup/coverage.md", "rules/runbooks/BackupMissing.md"];
+/// The page with the command that marks a dataset. `guest::read_back` runs it.
+pub(crate) const MARKING: &str = "docs/procedures/backups.md";
 
 #[test]
-fn only_the_pages_with_the_guard_mark_a_dataset_as_needing_no_backup() -> Result<()> {
+fn only_the_page_with_the_guard_marks_a_dataset_as_needing_no_backup() -> Result<()> {
     let places = places_with(r"zfs\s+set\s+gjallarhorn:backup")?;
-    assert_eq!(places, MARKING.map(Path::new));
-    let [manual, runbook] = MARKING.map(|page| documented(page, "zfs set"));
-    assert_eq!(manual?, runbook?);
+    assert_eq!(places, [Path::new(MARKING)]);
     Ok(())
 }
 

@@ -231,7 +231,7 @@ pub(super) fn table(rows: &[Row], now: i64) -> String {
     {
         // No command: children inherit the mark of a dataset, and the manual guards against that.
         out.push_str(
-            "  If data needs no backup, mark it as docs/backup/coverage.md in the manual says.\n",
+            "  If data needs no backup, mark it as docs/procedures/backups.md in the manual says.\n",
         );
     }
     out

@@ -19,7 +19,7 @@ pub(super) fn for_repository(folder: &Path) -> String {
     let folder = &without_links(folder);
     let name = quoted(folder);
     let command = format!(
-        "chgrp -R {GROUP} {name} && chmod -R g+rX {name} && find {name} -type d -exec chmod g+s {{}} +"
+        "sudo chgrp -R {GROUP} {name} && sudo chmod -R g+rX {name} && sudo find {name} -type d -exec chmod g+s {{}} +"
     );
     advice(folder, &command)
 }
@@ -35,7 +35,7 @@ pub(super) fn for_listing(folder: &Path) -> String {
         ""
     };
     let command = format!(
-        "find {}{depth} -type d ! -perm -o=rx -exec chgrp {GROUP} {{}} + -exec chmod g+rx {{}} +",
+        "sudo find {}{depth} -type d ! -perm -o=rx -exec chgrp {GROUP} {{}} + -exec chmod g+rx {{}} +",
         quoted(folder)
     );
     advice(folder, &command) + AFTER_EACH_COPY
@@ -44,7 +44,10 @@ pub(super) fn for_listing(folder: &Path) -> String {
 pub(super) fn for_file(file: &Path) -> String {
     let file = &without_links(file);
     let name = quoted(file);
-    advice(file, &format!("chgrp {GROUP} {name} && chmod g+r {name}")) + AFTER_EACH_COPY
+    advice(
+        file,
+        &format!("sudo chgrp {GROUP} {name} && sudo chmod g+r {name}"),
+    ) + AFTER_EACH_COPY
 }
 
 fn advice(path: &Path, command: &str) -> String {
@@ -53,11 +56,11 @@ fn advice(path: &Path, command: &str) -> String {
     let way = match closed {
         Some(parent) if parent != path => {
             let name = quoted(parent);
-            format!("chgrp {GROUP} {name} && chmod g+x {name} && ")
+            format!("sudo chgrp {GROUP} {name} && sudo chmod g+x {name} && ")
         }
         _ => String::new(),
     };
-    format!("run as root `{way}{command}`, and then `gjallarhorn-exporter setup`")
+    format!("open it with `{way}{command}`, and then run `sudo gjallarhorn-exporter setup`")
 }
 
 /// Where a path leads, as far as the service can see. `find` and `chgrp -R` do not follow a link,
@@ -111,7 +114,10 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let copy = folder.path().join("Anna's photos");
         fs::create_dir(&copy).unwrap();
-        let word = format!(r"`find '{}/Anna'\''s photos' ", folder.path().display());
+        let word = format!(
+            r"`sudo find '{}/Anna'\''s photos' ",
+            folder.path().display()
+        );
         assert!(for_listing(&copy).contains(&word), "{}", for_listing(&copy));
     }
 }

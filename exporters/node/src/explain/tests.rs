@@ -13,22 +13,22 @@ fn words(machine: &str) -> String {
 }
 
 #[test]
-fn the_cause_of_swap_is_named_with_the_command_that_stops_it() {
+fn the_cause_of_swap_is_named_with_the_steps_that_stop_it() {
     for (machine, by, ends) in [
         (
             "pios-bookworm",
             "/var/swap (file, 99 MiB, 0 % used), brought back by dphys-swapfile",
-            "disable --now dphys-swapfile",
+            "follow \"dphys_swapfile\" in the runbook",
         ),
         (
             "pios-trixie",
             "/dev/zram0 (zram, 236 MiB, 3 % used), brought back by rpi-swap",
-            "Mechanism=none",
+            "follow \"rpi_swap\" in the runbook",
         ),
         (
             "ubuntu",
             "/swap.img (file, 8191 MiB, 4 % used), brought back by fstab",
-            "sed -i.bak '4s/^/#/' /etc/fstab",
+            "follow \"fstab\" in the runbook",
         ),
     ] {
         let text = words(machine);

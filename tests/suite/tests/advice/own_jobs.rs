@@ -5,7 +5,7 @@ use gjallarhorn_rig::debian::{self, Debian, TIMEOUT};
 use gjallarhorn_rig::namespaces::Namespaces;
 use gjallarhorn_rig::place::{cache, checkout, free_port, temporary};
 use gjallarhorn_rig::process::Program;
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 use super::documented;
 use crate::installed::packages;
@@ -16,11 +16,11 @@ const INSTALL: &str = "dpkg --install ~/dist/gjallarhorn-exporter_*.deb 2>&1";
 /// The first block of a page in this language.
 fn block(page: &str, language: &str) -> Result<String> {
     let text = tree::read(&checkout().join(page))?;
-    let (_, rest) = text
-        .split_once(&format!("```{language}\n"))
-        .with_context(|| format!("{page} has no block of {language}"))?;
-    let (block, _) = rest.split_once("```").context("the block has no end")?;
-    Ok(block.to_owned())
+    let form = runbook::Form::Fenced(language.to_owned());
+    let mut all = runbook::code(&text).into_iter();
+    all.find(|code| code.form == form)
+        .map(|code| code.text)
+        .with_context(|| format!("{page} has no block of {language}"))
 }
 
 fn host_with_package(switch: &Namespaces) -> Result<Debian> {
@@ -155,7 +155,7 @@ fn setup_prints_the_command_that_opens_a_closed_repository() -> Result<()> {
     let switch = debian::switch()?;
     let host = host_with_repository(&switch)?;
     let said = give_access(&host)?;
-    let (_, advice) = said.split_once("run as root `").context(said.clone())?;
+    let (_, advice) = said.split_once("open it with `").context(said.clone())?;
     host.shell(advice.split('`').next().context("no command")?)?;
     let said = give_access(&host)?;
     ensure!(said.contains("This host is ready"), "{said}");

@@ -140,7 +140,7 @@ fn the_restic_job_of_the_cluster_covers_every_claim_on_the_pool() -> Result<()> 
 /// refuses the datasets above, so the parent of the claims is marked against that advice.
 fn mark_datasets(guest: &Guest) -> Result<()> {
     const SCRATCH: &str = "tank/kubernetes/pvc-scratch";
-    let mark = documented(MARKING[0], "zfs set")?.replace("sudo ", "");
+    let mark = documented(MARKING, "zfs set")?.replace("sudo ", "");
     for dataset in ["tank", "tank/kubernetes", SCRATCH] {
         guest.shell(&mark.replace("DATASET", dataset))?;
     }

@@ -18,15 +18,15 @@ const SWAP_OFF: &[&str] = &["check=\"swap_off\""];
 const STAYS_OFF: &[&str] = &["check=\"swap_stays_off\""];
 
 fn page_of_the_runbook() -> Result<String> {
-    std::fs::read_to_string(checkout().join("rules/runbooks/NodeSwapOn.md"))
-        .context("read the runbook")
+    std::fs::read_to_string(checkout().join("docs/procedures/hosts.md")).context("read the runbook")
 }
 
-/// Runs the commands of the runbook for a cause of swap, as root in a shell.
+/// Runs the commands of the runbook for a cause of swap. The board has only root, and no `sudo`.
 fn follow(pi: &Pi, page: &str, cause: &str) -> Result<()> {
     let commands = runbook::commands(page, cause)
         .with_context(|| format!("the runbook has no commands for {cause}"))?;
-    pi.shell(&format!("set -e\n{commands}")).map(drop)
+    pi.shell(&format!("set -e\nsudo() {{ \"$@\"; }}\n{commands}"))
+        .map(drop)
 }
 
 /// Waits for a page on which swap was read after `time` of the board's clock.

@@ -32,13 +32,13 @@ pub(super) fn check_unit() -> anyhow::Result<()> {
 
 /// Restarts the service and waits until it has read every source once.
 pub(super) fn restart(options: &Options) -> anyhow::Result<()> {
-    let back = "To go back: gjallarhorn-exporter setup --undo";
+    let back = "To go back: sudo gjallarhorn-exporter setup --undo";
     systemctl(&["daemon-reload"])
         .and_then(|_| system::restart(UNIT))
         .map_err(|error| anyhow!("{error:#}\n{back}"))?;
     system::until(READY, || is_serving(options).then_some(())).with_context(|| {
         format!(
-            "the service is not ready after {READY} s. Its log: journalctl -u {UNIT} -n 20. {back}"
+            "the service is not ready after {READY} s. Its log: sudo journalctl -u {UNIT} -n 20. {back}"
         )
     })
 }
@@ -66,7 +66,7 @@ pub(super) fn report(options: &Options) -> (String, bool) {
     match service_status::at(options, &address) {
         Some(status) => report_of(&status),
         None => (
-            format!("  It does not say what it reads. Its log: journalctl -u {UNIT} -n 20\n"),
+            format!("  It does not say what it reads. Its log: sudo journalctl -u {UNIT} -n 20\n"),
             false,
         ),
     }

@@ -53,9 +53,13 @@ fn swap(home: &mut Home) -> Result<()> {
         set_swap(home, is_on)?;
     }
     let (_, advice) = home.exporters[1].command_to_service(&["explain", "node"])?;
-    let (_, command) = advice.split_once("sudo sed").context(advice.clone())?;
+    ensure!(advice.contains("follow \"fstab\""), "{advice}");
+    let page = gjallarhorn_rig::place::checkout().join("docs/procedures/hosts.md");
+    let page = gjallarhorn_suite::tree::read(&page)?;
+    let block = gjallarhorn_suite::runbook::blocks(&page, "### fstab").concat();
+    let (_, command) = block.split_once("sudo sed").context("the command")?;
     let (command, rest) = command.split_once("/etc/fstab").context("the file")?;
-    ensure!(rest.contains("sudo swapoff -a"), "{advice}");
+    ensure!(rest.contains("sudo swapoff -a"), "{block}");
     Program::new("sed", "sh")
         .args(["-c", &format!("sed{command}\"$0\"")])
         .arg(&fstab)
