@@ -153,6 +153,13 @@ fn no_alert_and_no_runbook_needs_a_package() -> Result<()> {
         commands.len() > 300 && commands.contains("curl localhost:19137/explain/quorum"),
         "{commands:#?}"
     );
+    // Root has no kubeconfig.
+    let with_sudo_left = Vec::from_iter(commands.iter().filter(|command| {
+        ["sudo kubectl", "sudo sudo", "sudo the runbook"]
+            .iter()
+            .any(|words| command.contains(words))
+    }));
+    ensure!(with_sudo_left.is_empty(), "{with_sudo_left:#?}");
     commands.retain(|command| {
         needs_package(command) && !FOR_PACKAGES.iter().any(|known| command.contains(known))
     });

@@ -114,7 +114,7 @@ fn read_only(folder: &Path) -> Fault {
 fn unwritable(why: &str) -> Fault {
     fault(
         &format!("alert router cannot store alerts ({why}). Read dmesg"),
-        "Look for errors of the disk: `sudo dmesg -T | tail -50`, then `journalctl -u gjallarhorn-router -n 50`",
+        "Look for errors of the disk: `sudo dmesg -T | tail -50`, then `sudo journalctl -u gjallarhorn-router -n 50`",
     )
 }
 

@@ -256,7 +256,7 @@ fn fault(summary: &str, description: &str) -> Fault {
     Fault::new(
         &machine(),
         summary,
-        "`sudo gjallarhorn-router check` names the mistake. Correct it, then `systemctl reload gjallarhorn-router`",
+        "`sudo gjallarhorn-router check` names the mistake. Correct it, then `sudo systemctl reload gjallarhorn-router`",
         description,
         "alert router runs with its configuration",
     )

@@ -49,8 +49,8 @@ impl Verdict {
             }
             Verdict::Same | Verdict::Unknown => return None,
         };
-        let command = COMMANDS.replace("systemctl reload gjallarhorn-router");
-        Some(format!("{what}. Apply the file: sudo {command}"))
+        let command = COMMANDS.replace("sudo systemctl reload gjallarhorn-router");
+        Some(format!("{what}. Apply the file: {command}"))
     }
 }
 

@@ -67,6 +67,13 @@ Kubernetes must not use kubectl.
 - [systemctl status prometheus, kubectl get pods -A -o wide -l app.kubernetes.io/name=prometheus]
 - [Check prometheus.yml, Check the PodMonitor]
 {{- end }}
+
+{{- /* The sudo of a replaced command is left over. Root has no kubeconfig. */}}
+{{- if or .Values.backup.enabled .Values.exporter.enabled .Values.router.enabled .Values.monitoring.enabled }}
+- [sudo kubectl -n, kubectl -n]
+- [sudo kubectl get pods -A, kubectl get pods -A]
+- [sudo sudo, sudo]
+{{- end }}
 {{- end }}
 {{- end }}
 
@@ -85,6 +92,6 @@ Kubernetes must not use kubectl.
 {{- if and (eq $key "summary") (hasPrefix "kubectl" $new) }}{{ $new = "the runbook's command" }}{{ end }}
 {{- $text = replace (first .) $new $text }}
 {{- end }}
-{{- $_ := set $.rule.annotations $key $text }}
+{{- $_ := set $.rule.annotations $key (replace "sudo the runbook's" "the runbook's" $text) }}
 {{- end }}
 {{- end }}
