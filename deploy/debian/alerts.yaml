@@ -4,7 +4,7 @@
 ##   gjallarhorn-router alerts               lists all alerts with their values
 ##   sudo gjallarhorn-router alerts apply    puts this file into force
 ##
-## To use an example, remove the "# " before it and before `alerts:`.
+## The manual has the examples below as a block that you can paste here.
 ## Manual: /usr/share/doc/gjallarhorn-router/docs/alert-settings.md
 
 # alerts:

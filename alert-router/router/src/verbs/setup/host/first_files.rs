@@ -50,7 +50,13 @@ fn switch_on_host_rules() -> Result<()> {
     const SHIPPED: &str = include_str!("../../../../../../deploy/debian/alerts.yaml");
     let text = disk::read(Path::new(SETTINGS))?.unwrap_or_default();
     // Until 0.3.0 the file came with the older name of the key.
-    if text.replace("\n# house: ", "\n# other_exporters: ") != SHIPPED {
+    let text = text.replace("\n# house: ", "\n# other_exporters: ");
+    // Until 0.5.0 it had another sentence about its examples.
+    let text = text.replace(
+        r##"To use an example, remove the "# " before it and before `alerts:`."##,
+        "The manual has the examples below as a block that you can paste here.",
+    );
+    if text != SHIPPED {
         return Ok(());
     }
     disk::replace(
