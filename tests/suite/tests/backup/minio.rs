@@ -9,10 +9,7 @@ use super::*;
 /// The policy in `docs/backup/restic.md`, for the repository `odin` in the bucket `backups`.
 fn read_restic() -> Result<String> {
     let page = fs::read_to_string(checkout().join("docs/backup/restic.md"))?;
-    let policy = page
-        .split_once("```json\n")
-        .and_then(|(_, rest)| rest.split("```").next());
-    Ok(policy.context("the page has a policy")?.to_owned())
+    runbook::block_with(&page, "\"Statement\"")
 }
 
 /// That of all users.
@@ -50,11 +47,7 @@ fn server(photos: &Photos) -> Result<Minio> {
 /// repository too.
 fn allow_as_documented(minio: &Minio) -> Result<()> {
     let page = fs::read_to_string(checkout().join("docs/backup/s3.md"))?;
-    let (_, section) = page
-        .split_once("\n## Permissions\n")
-        .context("the page has permissions")?;
-    let (_, policy) = section.split_once("```json\n").context("with a policy")?;
-    let policy = policy.split("```").next().unwrap_or_default();
+    let policy = runbook::block_with(&page, "\"Statement\"")?;
     let commands = runbook::section(&page, "## Permissions")
         .context("and commands")?
         .join("\n");

@@ -75,11 +75,11 @@ impl Scrubs {
         let name = pool.name.as_deref().unwrap_or("POOL");
         if known.has_errors {
             found.obstacle = Some(format!(
-                "the pool has data errors; see `zpool status -v {name}`, and scrub it after the repair"
+                "the pool has data errors; see `sudo zpool status -v {name}`, and scrub it after the repair"
             ));
         } else if found.progress == Progress::Waiting {
             found.obstacle = Some(format!(
-                "no complete scrub has begun since they arrived; `zpool scrub {name}` reads them"
+                "no complete scrub has begun since they arrived; `sudo zpool scrub {name}` reads them"
             ));
         }
         found
