@@ -28,7 +28,7 @@ tests:
               evidence: "fault 435600 435600 ZfsPoolFillingUp/warning/gjallarhorn-exporter/odin/tank\ninterval 3600"
               summary: "odin: pool tank is full in 12 days. tank/cameras grows most"
               over: "odin: pool tank, filling up alert cleared"
-              action: "See what takes up the space: `zfs list -o space -r tank`. Stop what writes too much, or order disks."
+              action: "See what takes up the space: `sudo zfs list -o space -r tank`. Stop what writes too much, or order disks."
               description: "tank has been growing for days, and every write fails when it is full. tank/cameras grew by 768GiB in four days, its snapshots by 480GiB."
               condition: 'predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0'
               runbook_url: /runbooks/ZfsPoolFillingUp

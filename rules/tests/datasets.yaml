@@ -20,7 +20,7 @@ tests:
               evidence: "fault 900 900 ZfsQuotaNearlyFull/warning/gjallarhorn-exporter/odin/tank/tank/photos\ninterval 60"
               summary: "odin: tank/photos is at 93 % of its quota. Free space or raise it"
               over: "odin: tank/photos, quota alert cleared"
-              action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/photos`. Delete something, or raise the limit: `zfs set quota=SIZE tank/photos`."
+              action: "See what takes up the space: `sudo zfs list -o space,quota,refquota -r tank/photos`. Delete something, or raise the limit: `sudo zfs set quota=SIZE tank/photos`."
               description: "When tank/photos reaches its quota, writes to it fail, however much space the pool has. Its snapshots hold 300GiB."
               condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
@@ -43,7 +43,7 @@ tests:
               evidence: "fault 900 900 ZfsQuotaNearlyFull/warning/gjallarhorn-exporter/odin/tank/tank/users/anna/old mail/archive\ninterval 60"
               summary: "odin: …users/anna/old mail/archive has used up its quota, writes fail. Free space or raise it"
               over: "odin: …users/anna/old mail/archive, quota alert cleared"
-              action: "See what takes up the space: `zfs list -o space,quota,refquota -r 'tank/users/anna/old mail/archive'`. Delete something, or raise the limit: `zfs set refquota=SIZE 'tank/users/anna/old mail/archive'`."
+              action: "See what takes up the space: `sudo zfs list -o space,quota,refquota -r 'tank/users/anna/old mail/archive'`. Delete something, or raise the limit: `sudo zfs set refquota=SIZE 'tank/users/anna/old mail/archive'`."
               description: "When tank/users/anna/old mail/archive reaches its quota, writes to it fail, however much space the pool has."
               condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
@@ -64,7 +64,7 @@ tests:
               evidence: "fault 900 900 ZfsQuotaNearlyFull/warning/gjallarhorn-exporter/odin/tank/tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9\ninterval 60"
               summary: "odin: volume media/config is at 95 % of its quota. Make it larger"
               over: "odin: volume media/config, quota alert cleared"
-              action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Raise `spec.resources.requests.storage` of the volume: `kubectl -n media edit pvc config`."
+              action: "See what takes up the space: `sudo zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Make the claim media/config larger, in Git if it comes from there. The runbook has the steps."
               description: "When tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9 reaches its quota, writes to it fail, however much space the pool has."
               condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
@@ -89,7 +89,7 @@ tests:
               evidence: "fault 900 900 ZfsQuotaNearlyFull/warning/gjallarhorn-exporter/odin/tank/tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9\ninterval 60"
               summary: "odin: volume media/config is at 95 % of its quota. Make it larger"
               over: "odin: volume media/config, quota alert cleared"
-              action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Raise `spec.resources.requests.storage` of the volume: `kubectl -n media edit pvc config`."
+              action: "See what takes up the space: `sudo zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Make the claim media/config larger, in Git if it comes from there. The runbook has the steps."
               description: "When tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9 reaches its quota, writes to it fail, however much space the pool has."
               condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
@@ -147,7 +147,7 @@ tests:
               evidence: "fault 900 900 ZfsDatasetLocked/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: tank/safe/papers is locked since the boot. Load the key"
               over: "odin: pool tank, locked dataset alert cleared"
-              action: "Load the key: `zfs load-key tank/safe`. Then mount the datasets with `zfs mount -a`, and restart what uses them."
+              action: "Load the key: `sudo zfs load-key tank/safe`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder."
               description: "Encrypted data on tank could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetLocked
@@ -159,7 +159,7 @@ tests:
               evidence: "fault 900 900 ZfsDatasetUnmounted/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: tank/media is not mounted since the boot. Mount it"
               over: "odin: pool tank, unmounted dataset alert cleared"
-              action: "See whether programs have written into the empty folder. Then run `zfs mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them."
+              action: "See whether programs have written into the empty folder: a mount would hide that. Then mount the datasets as the runbook says."
               description: "Data on tank was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetUnmounted
@@ -190,7 +190,7 @@ tests:
               evidence: "fault 900 900 ZfsDatasetLocked/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: 30 datasets locked since the boot, such as tank/safe. Load the key"
               over: "odin: pool tank, locked dataset alert cleared"
-              action: "Load the key: `zfs load-key tank/safe`. Then mount the datasets with `zfs mount -a`, and restart what uses them."
+              action: "Load the key: `sudo zfs load-key tank/safe`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder."
               description: "Encrypted data on tank could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetLocked
@@ -202,7 +202,7 @@ tests:
               evidence: "fault 900 900 ZfsDatasetUnmounted/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: 2 datasets not mounted since the boot, such as tank/media. Mount them"
               over: "odin: pool tank, unmounted dataset alert cleared"
-              action: "See whether programs have written into the empty folder. Then run `zfs mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them."
+              action: "See whether programs have written into the empty folder: a mount would hide that. Then mount the datasets as the runbook says."
               description: "Data on tank was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetUnmounted
@@ -225,8 +225,7 @@ tests:
               summary: "odin: pool tank is imported read-only, all writes and snapshots fail"
               over: "odin: pool tank, read-only alert cleared"
               action: >-
-                If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export tank && zpool
-                import -l tank`.
+                If it was imported so to rescue data, copy the data first. Otherwise export it and import it again, as the runbook says.
               description: "tank can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered."
               condition: 'zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsPoolReadOnly

@@ -102,7 +102,7 @@ tests:
               evidence: "fault 180 180 ZfsDiskDropped/warning/j/odin/tank/7\ninterval 60"
               summary: "odin: disk (bay 3) in pool tank was gone for a moment. Check its cable"
               over: "odin: disk (bay 3), dropped disk alert cleared"
-              action: Look for the cause in `sudo dmesg -T`. Then `zpool scrub tank` ends this alert, also if you pulled the disk yourself.
+              action: Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub tank` ends this alert, also if you pulled the disk yourself.
               description: A bad cable, weak power or a dying disk will drop it again.
               condition: zfs_disk_drops > 0
               runbook_url: /runbooks/ZfsDiskDropped
@@ -126,9 +126,35 @@ tests:
               evidence: "fault 420 420 ZfsPoolFull/critical/j/odin/tank\ninterval 60"
               summary: "odin: pool tank is 96 % full, writes will soon fail. Most is in reservations of …e-9d55-3f2a8c41d7e9"
               over: "odin: pool tank, almost full alert cleared"
-              action: "Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation tank`."
+              action: "Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation tank`."
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device". In
                 reservations: 795MiB, most in tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9. In data: 1MiB, most in tank/a.
+              condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
+              runbook_url: /runbooks/ZfsPoolFull
+
+  - name: the snapshots to list are those of the dataset that has the most in snapshots
+    interval: 1m
+    input_series:
+      - {series: 'zfs_pool_size_bytes{job="j",instance="odin",pool="tank"}', values: 1e9x20}
+      - {series: 'zfs_pool_usable_bytes{job="j",instance="odin",pool="tank"}', values: 1e9x20}
+      - {series: 'zfs_pool_available_bytes{job="j",instance="odin",pool="tank"}', values: 4e7-1e6x20}
+      - {series: 'zfs_pool_held_bytes{job="j",instance="odin",pool="tank",holder="data",dataset="tank/docs"}', values: 524288000x20}
+      - {series: 'zfs_pool_held_bytes{job="j",instance="odin",pool="tank",holder="snapshots",dataset="tank/vm"}', values: 419430400x20}
+    alert_rule_test:
+      - alertname: ZfsPoolFull
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: j, instance: odin, pool: tank}
+            exp_annotations:
+              evidence: "fault 420 420 ZfsPoolFull/critical/j/odin/tank\ninterval 60"
+              summary: "odin: pool tank is 96 % full, writes will soon fail. Most is in tank/docs"
+              over: "odin: pool tank, almost full alert cleared"
+              action: >-
+                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them:
+                `sudo zfs list -t snapshot tank/vm`. The runbook says which must stay, and how to destroy the others.
+              description: >-
+                The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device". In
+                data: 500MiB, most in tank/docs. In snapshots: 400MiB, most in tank/vm.
               condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
               runbook_url: /runbooks/ZfsPoolFull

@@ -22,7 +22,7 @@ tests:
               evidence: "fault 720 720 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -50,7 +50,7 @@ tests:
               evidence: "fault 600 600 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -59,7 +59,7 @@ tests:
               evidence: "fault 600 600 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-0002\ninterval 60"
               summary: "odin: disk (serial …0002) in pool tank failed its self-test. Replace it"
               over: "odin: disk (serial …0002) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup of the disk (serial …0002). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …0002). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sdb`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -81,7 +81,7 @@ tests:
               evidence: "fault 480 480 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -130,7 +130,7 @@ tests:
               evidence: "fault 300 300 SmartErrorsGrowing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank has 8 new bad sectors. Plan a new disk"
               over: "odin: disk (serial …K7PZ) in pool tank, media errors alert cleared"
-              action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 8 pending, 40 reallocated. Model: WD40EFRX."
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
               runbook_url: "/runbooks/SmartErrorsGrowing"

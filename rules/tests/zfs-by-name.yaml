@@ -38,7 +38,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank lost a disk (bay 3, serial …K7PZ), can lose 1 more. Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
-              action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
+              action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool online tank 9184716305528843071`."
               description: "tank is DEGRADED, but still serves all its data. The disk is gone (WDC WD40EFRX, 4 TB)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
@@ -51,7 +51,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank lost 2 disks, can lose 0 more. Replace bay 3, serial …K7PZ first"
               over: "odin: pool tank, DEGRADED alert cleared"
-              action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
+              action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool online tank 9184716305528843071`."
               description: "tank is DEGRADED, but still serves all its data. The most urgent disk is gone (WDC WD40EFRX, 4 TB). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
@@ -64,7 +64,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 3, serial …K7PZ now"
               over: "odin: pool tank, lost redundancy alert cleared"
-              action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
+              action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool online tank 9184716305528843071`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. The most urgent disk is gone (WDC WD40EFRX, 4 TB). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -77,7 +77,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank lost a disk (bay 5, serial …9XQ2), can lose 1 more. Bring it online"
               over: "odin: pool tank, DEGRADED alert cleared"
-              action: "Run `zpool online tank 4410963287752019356`. If the disk (bay 5, serial …9XQ2) is broken: `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk."
+              action: "Run `sudo zpool online tank 4410963287752019356`. If the disk (bay 5, serial …9XQ2) is broken: `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "tank is DEGRADED, but still serves all its data. The disk is offline."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
@@ -127,7 +127,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank lost a disk (bay 3, serial …K7PZ), can lose 0 more. Spare is resilvering, 3 h left"
               over: "odin: pool tank, DEGRADED alert cleared"
-              action: "Let the resilver finish, and pull no disk until then. Its progress: `zpool status tank`."
+              action: "Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status tank`."
               description: "tank is DEGRADED, but still serves all its data. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
@@ -140,7 +140,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Resilvering, 3 h left"
               over: "odin: pool tank, lost redundancy alert cleared"
-              action: "Let the resilver finish, and pull no disk until then. Its progress: `zpool status tank`."
+              action: "Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status tank`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -150,7 +150,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 5, serial …9XQ2 now"
               over: "odin: pool tank, lost redundancy alert cleared"
-              action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
+              action: "Replace the disk (bay 5, serial …9XQ2): `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 4410963287752019356`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -163,7 +163,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace bay 5, serial …9XQ2 now"
               over: "odin: pool tank, lost redundancy alert cleared"
-              action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
+              action: "Replace the disk (bay 5, serial …9XQ2): `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 4410963287752019356`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -176,7 +176,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank lost 2 disks, can lose 0 more. Replace bay 5, serial …9XQ2 first"
               over: "odin: pool tank, DEGRADED alert cleared"
-              action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
+              action: "Replace the disk (bay 5, serial …9XQ2): `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 4410963287752019356`."
               description: "tank is DEGRADED, but still serves all its data. The most urgent disk is faulted. Next: bay 3, serial …K7PZ is gone, a spare has its data (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
@@ -210,8 +210,8 @@ tests:
               summary: "odin: disk (bay 3, serial …K7PZ) in pool tank has 35 errors. Check its cable and SMART"
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `zpool clear tank` and `zpool
-                scrub tank`. If it is the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where
+                Find the cause: `sudo smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `sudo zpool clear tank` and `sudo zpool
+                scrub tank`. If it is the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where
                 NEW is the new disk.
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
@@ -224,7 +224,7 @@ tests:
               evidence: "fault 480 480 ZfsDiskSlow/warning/gjallarhorn-exporter/odin/tank/mirror-0/sda\ninterval 60"
               summary: "odin: disk (bay 3, serial …K7PZ) in pool tank is very slow to answer. Check its cable and SMART"
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, slow disk alert cleared"
-              action: "Find the cause: `smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0` and `sudo dmesg -T | tail -50`. If it is the disk (bay 3, serial …K7PZ), replace it before it fails: `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
+              action: "Find the cause: `sudo smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0` and `sudo dmesg -T | tail -50`. If it is the disk (bay 3, serial …K7PZ), replace it before it fails: `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) had 2 slow requests within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool."
               condition: 'increase(zfs_vdev_slow_ios_total[1h]) > 0'
               runbook_url: /runbooks/ZfsDiskSlow
@@ -236,7 +236,7 @@ tests:
               evidence: "fault 360 360 ZfsSpareFailed/warning/gjallarhorn-exporter/odin/tank/wwn-0x5000c500a0000009\ninterval 60"
               summary: "odin: spare disk (bay 5, serial …9XQ2) of pool tank failed, it cannot take over. Replace it"
               over: "odin: spare disk (bay 5, serial …9XQ2) of pool tank, alert cleared"
-              action: "Check the cable of the disk (bay 5, serial …9XQ2). If it does not come back: `zpool remove tank 4410963287752019356 && zpool add tank spare /dev/disk/by-id/NEW`, where NEW is the new disk."
+              action: "Check the cable of the disk (bay 5, serial …9XQ2). If it does not come back: `sudo zpool add tank spare /dev/disk/by-id/NEW`, then `sudo zpool remove tank 4410963287752019356`, where NEW is the new disk."
               description: "When the next disk of tank fails, nothing takes its place. Disk: WDC WD40EFRX, serial WD-WCC7K0A9XQ2."
               condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
               runbook_url: /runbooks/ZfsSpareFailed
@@ -268,7 +268,7 @@ tests:
               subjects: ""
               summary: "odin: pool tank has a disk with 35 errors (bay 3, serial …K7PZ), can lose 1 more. Replace it"
               over: "odin: pool tank, DEGRADED alert cleared"
-              action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 9184716305528843071`."
+              action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 9184716305528843071`."
               description: "tank is DEGRADED, but still serves all its data. The disk is degraded."
               condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
@@ -281,8 +281,8 @@ tests:
               summary: "odin: disk (bay 3, serial …K7PZ) in pool tank has 35 errors. ZFS calls it DEGRADED"
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `zpool clear tank` and `zpool
-                scrub tank`. If it is the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where
+                Find the cause: `sudo smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `sudo zpool clear tank` and `sudo zpool
+                scrub tank`. If it is the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where
                 NEW is the new disk.
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
@@ -314,7 +314,7 @@ tests:
               evidence: "fault 60 60 ZfsPoolSuspended/critical/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: pool tank SUSPENDED, all writes stopped, 2 disks of mirror-0 failed"
               over: "odin: pool tank, SUSPENDED alert cleared"
-              action: "Reconnect the disks (cable, power, enclosure), then run `zpool clear tank`. Do not reboot before that: unsaved writes are still in memory."
+              action: "Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear tank`. Do not reboot before that: unsaved writes are still in memory."
               description: "Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe. Failed: bay 3, serial …K7PZ; bay 5, serial …9XQ2."
               condition: 'zfs_pool_state{state="suspended"} == 1'
               runbook_url: /runbooks/ZfsPoolSuspended

@@ -22,8 +22,7 @@ tests:
               <<: &damaged
                 over: "odin: pool tank, damaged files alert cleared"
                 action: >-
-                  List the files as root: `zpool status -v tank`. Restore each from a backup or a snapshot, then run `zpool
-                  scrub tank`.
+                  List the files: `sudo zpool status -v tank`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
                 description: >-
                   ZFS found data on tank that it could not repair from any copy. Reading it returns an error. All other data
                   is fine.
@@ -77,8 +76,8 @@ tests:
               <<: &errors
                 over: "odin: disk …1234 in pool tank, errors alert cleared"
                 action: >-
-                  Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank` and `zpool scrub tank`. If it is the disk:
-                  `zpool replace tank OLD NEW`.
+                  Find the cause: `sudo smartctl -a DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk:
+                  `sudo zpool replace tank OLD NEW`.
                 description: >-
                   Disk ata-WDC_WD40EFRX_WD-WCC7K0AB1234 (mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234) has had read, write or
                   checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other
@@ -131,7 +130,7 @@ tests:
               summary: "odin: disk sda in pool tank has 1 error. Check its cable and SMART"
               over: "odin: disk sda in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank` and `zpool scrub tank`. If it is the disk: `zpool
+                Find the cause: `sudo smartctl -a DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk: `sudo zpool
                 replace tank OLD NEW`.
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared.

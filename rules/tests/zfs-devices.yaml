@@ -30,8 +30,8 @@ tests:
               summary: "odin: disk …0003 in pool tank is very slow to answer. Check its cable and SMART"
               over: "odin: disk …0003 in pool tank, slow disk alert cleared"
               action: >-
-                Find the cause: `smartctl -a DISK` and `sudo dmesg -T | tail -50`. If it is the disk, replace it before it fails:
-                `zpool replace tank OLD NEW`.
+                Find the cause: `sudo smartctl -a DISK` and `sudo dmesg -T | tail -50`. If it is the disk, replace it before it fails:
+                `sudo zpool replace tank OLD NEW`.
               description: >-
                 Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) had 2 slow requests within the last hour: it took over
                 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
@@ -68,7 +68,7 @@ tests:
               evidence: "fault 600 600 ZfsSpareFailed/warning/gjallarhorn-exporter/odin/tank/wwn-0x5000c500a0000009\ninterval 60"
               summary: "odin: spare disk of pool tank failed, it cannot take over. Replace it"
               over: "odin: spare disk of pool tank, alert cleared"
-              action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
+              action: "See what is wrong with it: `sudo zpool status tank`. The runbook says how to replace it."
               description: "When the next disk of tank fails, nothing takes its place."
               condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
               runbook_url: /runbooks/ZfsSpareFailed
@@ -77,7 +77,7 @@ tests:
               evidence: "fault 600 600 ZfsSpareFailed/warning/gjallarhorn-exporter/loki/tank/nvme0n1\ninterval 60"
               summary: "loki: cache disk of pool tank failed. Replace it"
               over: "loki: cache disk of pool tank, alert cleared"
-              action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
+              action: "See what is wrong with it: `sudo zpool status tank`. The runbook says how to replace it."
               description: "The data of tank is safe, reading it may be slower."
               condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
               runbook_url: /runbooks/ZfsSpareFailed
@@ -109,7 +109,7 @@ tests:
               summary: "odin: pool tank has not resilvered anything for 3 hours. Check dmesg -T"
               over: "odin: pool tank, stalled resilver alert cleared"
               action: >-
-                Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool iostat -v tank 5`.
+                Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo zpool iostat -v tank 5`.
               description: >-
                 Until the resilver has finished, tank can lose fewer disks than it was built for.
               condition: 'changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0'

@@ -26,7 +26,7 @@ tests:
               over: "odin: disk (bay 3, serial …K7PA) in pool tank, latency alert cleared"
               action: >-
                 Check the cable of the disk (bay 3, serial …K7PA), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it:
-                `zpool replace tank 1234 /dev/disk/by-id/NEW`.
+                `sudo zpool replace tank 1234 /dev/disk/by-id/NEW`.
               description: >-
                 This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole
                 pool, and may be about to fail.

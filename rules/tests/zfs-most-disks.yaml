@@ -34,7 +34,7 @@ tests:
               over: "odin: pool tank, errors on most disks alert cleared"
               action: &check >-
                 Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory
-                (`sudo dmesg -T | tail -50`). Then run `zpool clear tank` and `zpool scrub tank`.
+                (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear tank` and `sudo zpool scrub tank`.
               description: Disks seldom fail together. A new disk would get the same errors, and its resilver can damage data.
               condition: 'count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total) > 0) >= 3'
               runbook_url: /runbooks/ZfsErrorsOnMostDisks
@@ -134,8 +134,7 @@ tests:
               summary: "odin: pool tank has damaged files (2 errors). Restore them from a backup"
               over: "odin: pool tank, damaged files alert cleared"
               action: >-
-                Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. List the files as
-                root: `zpool status -v tank`. Restore each from a backup or a snapshot, then run `zpool scrub tank`.
+                Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. List the files: `sudo zpool status -v tank`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
               description: >-
                 ZFS found data on tank that it could not repair from any copy. Reading it returns an error. All other data is fine.
               condition: zfs_pool_data_errors > 0

@@ -38,7 +38,7 @@ tests:
               summary: "odin: pool tank SUSPENDED, all writes stopped, 2 disks of mirror-0 failed"
               over: "odin: pool tank, SUSPENDED alert cleared"
               action: >-
-                Reconnect the disks (cable, power, enclosure), then run `zpool clear tank`. Do not reboot before that:
+                Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear tank`. Do not reboot before that:
                 unsaved writes are still in memory.
               description: >-
                 Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to
@@ -64,7 +64,7 @@ tests:
               summary: "odin: pool tank SUSPENDED, all writes stopped. Check disk cables and power"
               over: "odin: pool tank, SUSPENDED alert cleared"
               action: >-
-                Reconnect the disks (cable, power, enclosure), then run `zpool clear tank`. Do not reboot before that:
+                Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear tank`. Do not reboot before that:
                 unsaved writes are still in memory.
               description: >-
                 Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to
@@ -89,7 +89,7 @@ tests:
               summary: "odin: pool usb SUSPENDED, all writes stopped, 1 disk failed"
               over: "odin: pool usb, SUSPENDED alert cleared"
               action: >-
-                Reconnect the disks (cable, power, enclosure), then run `zpool clear usb`. Do not reboot before that: unsaved
+                Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear usb`. Do not reboot before that: unsaved
                 writes are still in memory.
               description: >-
                 Too many disks of usb failed at once. ZFS holds all writes until they are back, and programs that write to
@@ -136,7 +136,7 @@ tests:
               summary: "odin: pool tank cannot be opened, its data is unavailable. 1 disk is missing"
               over: "odin: pool tank, unavailable pool alert cleared"
               action: >-
-                See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `zpool clear
+                See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `sudo zpool clear
                 tank`.
               description: >-
                 tank has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are
@@ -180,7 +180,7 @@ tests:
               summary: "odin: pool broken cannot be opened, its data is unavailable. Check cables and power"
               over: "odin: pool broken, unavailable pool alert cleared"
               action: >-
-                See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `zpool clear
+                See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `sudo zpool clear
                 broken`.
               description: >-
                 broken has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks
@@ -236,9 +236,9 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
               evidence: "fault 540 540 ZfsPoolMissing/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
-              summary: "odin: pool tank is not imported, its data is unavailable. Run zpool import tank"
+              summary: "odin: pool tank is not imported, its data is unavailable. Import it"
               over: "odin: pool tank, missing pool alert cleared"
-              action: "See which pools can be imported: `zpool import`. Then run `zpool import tank`."
+              action: "See which pools can be imported: `sudo zpool import`. Import it as the runbook says: a replica must not be mounted over its original."
               description: >-
                 tank was here before the last boot, or is named in the exporter's configuration, and is not imported now.
               condition: 'zfs_pool_imported == 0'
@@ -280,7 +280,7 @@ tests:
               summary: "odin: pool my old pool was exported or destroyed. Nothing to do if that was you"
               over: "odin: pool my old pool, removed pool alert cleared"
               action: >-
-                If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.
+                If it was a mistake, write nothing to its disks, and import it as the runbook says. That also works for a destroyed pool.
               description: "my old pool was in use and is not any more. It is no longer watched, and not missed after a reboot."
               condition: 'time() - zfs_pool_removed_timestamp_seconds < 3600'
               runbook_url: /runbooks/ZfsPoolRemoved
@@ -298,9 +298,9 @@ tests:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: my old pool}
             exp_annotations:
               evidence: "fault 600 600 ZfsPoolMissing/critical/gjallarhorn-exporter/odin/my old pool\ninterval 15"
-              summary: "odin: pool my old pool is not imported, its data is unavailable. Run zpool import 'my old pool'"
+              summary: "odin: pool my old pool is not imported, its data is unavailable. Import it"
               over: "odin: pool my old pool, missing pool alert cleared"
-              action: "See which pools can be imported: `zpool import`. Then run `zpool import 'my old pool'`."
+              action: "See which pools can be imported: `sudo zpool import`. Import it as the runbook says: a replica must not be mounted over its original."
               description: >-
                 my old pool was here before the last boot, or is named in the exporter's configuration, and is not imported now.
               condition: 'zfs_pool_imported == 0'

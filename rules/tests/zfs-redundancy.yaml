@@ -30,10 +30,10 @@ tests:
             exp_annotations:
               evidence: "fault 90 90 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
-              summary: "odin: pool tank lost a disk, can lose 1 more. See zpool status tank"
+              summary: "odin: pool tank lost a disk, can lose 1 more. See sudo zpool status tank"
               <<: &words
                 over: "odin: pool tank, DEGRADED alert cleared"
-                action: &general "See which disk failed and why: `zpool status tank`. Replace it: `zpool replace tank OLD NEW`. If a resilver is running, let it finish."
+                action: &general "See which disk failed and why: `sudo zpool status tank`. Replace it: `sudo zpool replace tank OLD NEW`. If a resilver is running, let it finish."
                 description: "tank is DEGRADED, but still serves all its data."
                 condition: 'zfs_pool_state{state="degraded"} == 1'
                 runbook_url: /runbooks/ZfsPoolDegraded
@@ -45,7 +45,7 @@ tests:
               evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
-              summary: "odin: pool tank lost 2 disks, can lose 0 more. See zpool status tank"
+              summary: "odin: pool tank lost 2 disks, can lose 0 more. See sudo zpool status tank"
       - alertname: ZfsRedundancyExhausted
         eval_time: 3m15s
         exp_alerts:
@@ -53,7 +53,7 @@ tests:
             exp_annotations:
               evidence: "fault 195 195 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 15"
               subjects: ""
-              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
+              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See sudo zpool status tank"
               <<: &last
                 over: "odin: pool tank, lost redundancy alert cleared"
                 action: *general
@@ -149,7 +149,7 @@ tests:
               evidence: "fault 150 150 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
-              summary: "odin: pool tank DEGRADED. See zpool status tank"
+              summary: "odin: pool tank DEGRADED. See sudo zpool status tank"
       - alertname: ZfsPoolDegraded
         eval_time: 5m
         exp_alerts:
@@ -158,7 +158,7 @@ tests:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
-              summary: "odin: pool tank lost a disk, can lose 1 more. See zpool status tank"
+              summary: "odin: pool tank lost a disk, can lose 1 more. See sudo zpool status tank"
 
   - name: the kernel name of a disk is not told; without a list of disks the words still hold
     interval: 15s
@@ -180,7 +180,7 @@ tests:
               evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               subjects: ""
               <<: *last
-              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
+              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See sudo zpool status tank"
       - alertname: ZfsRedundancyExhausted
         eval_time: 4m
         exp_alerts:
@@ -189,7 +189,7 @@ tests:
               evidence: "fault 240 240 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               subjects: ""
               <<: *last
-              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
+              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See sudo zpool status tank"
       - alertname: ZfsPoolDegraded
         eval_time: 1m
         exp_alerts:
@@ -198,7 +198,7 @@ tests:
               evidence: "fault 60 60 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
-              summary: "odin: pool tank lost a disk. See zpool status tank"
+              summary: "odin: pool tank lost a disk. See sudo zpool status tank"
       - alertname: ZfsPoolDegraded
         eval_time: 4m
         exp_alerts:
@@ -207,7 +207,7 @@ tests:
               evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
-              summary: "odin: pool tank DEGRADED. See zpool status tank"
+              summary: "odin: pool tank DEGRADED. See sudo zpool status tank"
 
   - name: a disk beside a mirror hides nothing; a single disk has nothing to exhaust; a twin elsewhere lends nothing
     interval: 15s
@@ -275,10 +275,10 @@ tests:
             exp_annotations:
               evidence: "fault 30 30 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/a b\"} or up{x=\"\ninterval 15"
               subjects: ""
-              summary: 'odin: pool a b"} or up{x=" DEGRADED. See zpool status ''a b"} or up{x="'''
+              summary: 'odin: pool a b"} or up{x=" DEGRADED. See sudo zpool status ''a b"} or up{x="'''
               over: 'odin: pool a b"} or up{x=", DEGRADED alert cleared'
               action: >-
-                See which disk failed and why: `zpool status 'a b"} or up{x="'`. Replace it: `zpool replace 'a b"} or up{x="' OLD
+                See which disk failed and why: `sudo zpool status 'a b"} or up{x="'`. Replace it: `sudo zpool replace 'a b"} or up{x="' OLD
                 NEW`. If a resilver is running, let it finish.
               description: 'a b"} or up{x=" is DEGRADED, but still serves all its data.'
               condition: 'zfs_pool_state{state="degraded"} == 1'
@@ -346,4 +346,4 @@ tests:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
-              summary: "odin: pool tank lost a log device, can lose 2 more. See zpool status tank"
+              summary: "odin: pool tank lost a log device, can lose 2 more. See sudo zpool status tank"

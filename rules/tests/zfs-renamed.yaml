@@ -65,7 +65,7 @@ tests:
               summary: "odin: disk sda in pool tank has 60 errors. ZFS calls it DEGRADED"
               over: "odin: disk sda in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `smartctl -a DISK`. If it was a cable: `zpool clear tank` and `zpool scrub tank`. If it is the disk: `zpool
+                Find the cause: `sudo smartctl -a DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk: `sudo zpool
                 replace tank OLD NEW`.
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired
@@ -86,7 +86,7 @@ tests:
             exp_annotations:
               summary: "odin: pool tank has damaged files (1 error). Restore them from a backup"
               over: "odin: pool tank, damaged files alert cleared"
-              action: "List the files as root: `zpool status -v tank`. Restore each from a backup or a snapshot, then run `zpool scrub tank`."
+              action: "List the files: `sudo zpool status -v tank`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear."
               description: ZFS found data on tank that it could not repair from any copy. Reading it returns an error. All other data is fine.
               evidence: "no_data 240 120 ZfsDataErrors/critical/\"a\\nb/odin/tank\"\ninterval 60\nno data since 1970-01-01 00:02:00 +0000 UTC"
               condition: zfs_pool_data_errors > 0

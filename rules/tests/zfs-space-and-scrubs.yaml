@@ -25,10 +25,10 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
               evidence: "fault 3600 3600 ZfsScrubOverdue/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
-              summary: "odin: pool tank not scrubbed for 35 days. Run zpool scrub tank"
+              summary: "odin: pool tank not scrubbed for 35 days. Run sudo zpool scrub tank"
               over: "odin: pool tank, overdue scrub alert cleared"
               action: >-
-                Start one: `zpool scrub tank`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat
+                Start one: `sudo zpool scrub tank`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat
                 /etc/cron.d/zfsutils-linux`.
               description: "A scrub reads all data and repairs silent corruption while there is still a good copy."
               condition: 'time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400'
@@ -116,8 +116,8 @@ tests:
               summary: "odin: pool tank is 90 % full. Free space"
               over: "odin: pool tank, 90 % full alert cleared"
               action: >-
-                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
-                See what deleting all up to NAME would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them.
+                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot tank`.
+                The runbook says which must stay, and how to destroy the others.
               description: "ZFS slows down above 90 %, and writes fail when the pool is full."
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90'
               runbook_url: /runbooks/ZfsPoolCapacity
@@ -147,8 +147,8 @@ tests:
               summary: "odin: pool tank is 96 % full, writes will soon fail. Free space"
               over: "odin: pool tank, almost full alert cleared"
               action: >-
-                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot tank`. Keep the last one that a replica has.
-                See what deleting all up to NAME would free: `zfs destroy -nv tank@%NAME`. Without the `n`, it deletes them.
+                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot tank`.
+                The runbook says which must stay, and how to destroy the others.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'
@@ -203,8 +203,8 @@ tests:
               summary: "odin: pool small is 100 % full, writes fail. Free space"
               over: "odin: pool small, almost full alert cleared"
               action: >-
-                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot small`. Keep the last one that a replica has.
-                See what deleting all up to NAME would free: `zfs destroy -nv small@%NAME`. Without the `n`, it deletes them.
+                Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot small`.
+                The runbook says which must stay, and how to destroy the others.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
               condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'

@@ -22,10 +22,10 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: usb}
             exp_annotations:
               evidence: "fault 7200 7200 ZfsScrubOverdue/warning/gjallarhorn-exporter/odin/usb\ninterval 1800"
-              summary: "odin: pool usb not scrubbed for 40 days. Run zpool scrub usb"
+              summary: "odin: pool usb not scrubbed for 40 days. Run sudo zpool scrub usb"
               over: "odin: pool usb, overdue scrub alert cleared"
               action: >-
-                Import the pool, run `zpool scrub -w usb`, and wait 20 seconds before you export it again.
+                Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w usb`, and wait 20 seconds before you export it.
               description: &scruboverdue_description >-
                 A scrub reads all data and repairs silent corruption while there is still a good copy.
               condition: 'time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400'
@@ -33,10 +33,10 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: vault}
             exp_annotations:
               evidence: "fault 7200 7200 ZfsScrubOverdue/warning/gjallarhorn-exporter/odin/vault\ninterval 1800"
-              summary: "odin: pool vault not scrubbed for 40 days. Run zpool scrub vault"
+              summary: "odin: pool vault not scrubbed for 40 days. Run sudo zpool scrub vault"
               over: "odin: pool vault, overdue scrub alert cleared"
               action: >-
-                Import the pool, run `zpool scrub -w vault`, and wait 20 seconds before you export it again.
+                Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w vault`, and wait 20 seconds before you export it.
               description: *scruboverdue_description
               condition: 'time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400'
               runbook_url: /runbooks/ZfsScrubOverdue

@@ -41,7 +41,7 @@ groups:
       replace: >-
         {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
-        {{ (first .).Labels.steps }}{{ else }}run `{{ (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
+        {{ (first .).Labels.steps }}{{ else }}run `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
         {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}
         have the RAID controller rebuild it on{{ else }}copy what is on it to{{ end }} a new disk{{ end }}
       about: >-

@@ -71,20 +71,23 @@ groups:
       # As in exporters/zfs/src/disks/advice.rs.
       check_shared: >-
         Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory
-        (`sudo dmesg -T | tail -50`). Then run `zpool clear ${pool}` and `zpool scrub ${pool}`.
+        (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear ${pool}` and `sudo zpool scrub ${pool}`.
+      # Replaces the disk that is the dot. The alert ends when an old spare is removed, so the new one comes first.
+      command: >-
+        sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}
       # The sentences here are for an exporter that has none.
       repair: >-
         {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
         {{ range $first -}}
         {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
         {{ if $next }}{{ (first $next).Labels.action }}
-        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
-        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear {{ $pool }}`. A new disk cannot be filled without it.
-        {{- else if eq $step "online" }}Run `zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
-        {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose:
-        `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
+        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{ $pool }}`.
+        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `sudo zpool clear {{ $pool }}`. A new disk cannot be filled without it.
+        {{- else if eq $step "online" }}Run `sudo zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `${command}`, where NEW is the new disk.
+        {{- else }}Replace the disk ({{ $name }}): `${command}`, where NEW is the new disk. If only a cable was loose:
+        `sudo zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
         {{- end }}
-        {{- else }}See which disk failed and why: `zpool status {{ $pool }}`. Replace it: `zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
+        {{- else }}See which disk failed and why: `sudo zpool status {{ $pool }}`. Replace it: `sudo zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
         {{- end }}
       # The guids of the disks that have failed and whose `vdev` matches $below. Another one rings, also while the alert fires.
       failed: >-
@@ -120,14 +123,14 @@ groups:
       disk_name: >-
         {{ range $info }} ({{ .Labels.name }}){{ end }}
       smartctl: >-
-        `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
+        `sudo smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
       # How the disk that is the dot is replaced.
       steps: >-
         {{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
-        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}
+        {{- else }}`${command}`, where NEW is the new disk{{ end }}
       has_earlier: query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)
       replace: >-
-        {{ range $info }}${steps}{{ else }}`zpool replace ${pool} OLD NEW`{{ end }}
+        {{ range $info }}${steps}{{ else }}`sudo zpool replace ${pool} OLD NEW`{{ end }}
       described: >-
         {{ range $info }}The disk (${facts}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
       # What takes the space of a pool, the largest part first.
@@ -136,12 +139,12 @@ groups:
         {{ with ${holders} }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
         {{- reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
       free_space: >-
-        {{ $set := $labels.pool }}{{ $holder := "" }}{{ with ${holders} }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $holder := "" }}{{ with ${holders} }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $set := $labels.pool }}{{ range ${holders} }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
-        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation ${pool}`
-        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`.
-        Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without
-        the `n`, it deletes them{{ end }}.
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation ${pool}`
+        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`.
+        The runbook says which must stay, and how to destroy the others{{ end }}.
       held_by: >-
         {{- range ${holders} }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
       # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
@@ -172,7 +175,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, SUSPENDED alert cleared
           action: >-
-            Reconnect the disks (cable, power, enclosure), then run `zpool clear ${pool}`.
+            Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear ${pool}`.
             Do not reboot before that: unsaved writes are still in memory.
           description: >-
             Too many disks of {{ $labels.pool }} failed at once. ZFS holds all writes until they are back, and programs that
@@ -230,7 +233,7 @@ groups:
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, unavailable pool alert cleared
           action: >-
             See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run
-            `zpool clear ${pool}`.
+            `sudo zpool clear ${pool}`.
           description: >-
             {{ $labels.pool }} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the
             disks are back.
@@ -280,11 +283,12 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported, its data is unavailable.
-            Run zpool import ${pool}
+            Import it
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, missing pool alert cleared
           action: >-
-            See which pools can be imported: `zpool import`. Then run `zpool import ${pool}`.
+            See which pools can be imported: `sudo zpool import`. Import it as the runbook says: a replica must not be mounted over
+            its original.
           description: >-
             {{ $labels.pool }} was here before the last boot, or is named in the exporter's configuration, and is not imported now.
           runbook_url: /runbooks/ZfsPoolMissing
@@ -304,7 +308,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool alert cleared
           action: >-
-            If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.
+            If it was a mistake, write nothing to its disks, and import it as the runbook says. That also works for a destroyed pool.
           description: >-
             {{ $labels.pool }} was in use and is not any more. It is no longer watched, and not missed after a reboot.
           runbook_url: /runbooks/ZfsPoolRemoved
@@ -344,7 +348,7 @@ groups:
             {{- else if eq $step "reconnect" }}Reconnect {{ $name }} now
             {{- else if or (eq $step "wait") (${is_resilvering}) }}Resilvering
             ${time_left}
-            {{- else }}See zpool status ${pool}{{ end }}
+            {{- else }}See sudo zpool status ${pool}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared
           action: >-
@@ -405,7 +409,7 @@ groups:
             {{- else if or (eq $step "wait") (${is_resilvering}) }}{{ if $spare }}Spare is resilvering{{ else }}Resilvering{{ end }}
             ${time_left}
             {{- else if $spare }}A spare has taken over
-            {{- else }}See zpool status ${pool}{{ end }}
+            {{- else }}See sudo zpool status ${pool}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared
           action: >-
@@ -437,8 +441,8 @@ groups:
           action: >-
             ${here}
             {{ if ${most_have_errors} }}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{ end -}}
-            List the files as root: `zpool status -v ${pool}`. Restore each from a backup or a snapshot, then run
-            `zpool scrub ${pool}`.
+            List the files: `sudo zpool status -v ${pool}`. Then follow the runbook: restore each from a backup, destroy the snapshots on the
+            list, scrub and clear.
           description: >-
             ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data
             is fine.
@@ -508,7 +512,7 @@ groups:
           action: >-
             ${info}
             {{ if ${most_have_errors} }}${check_shared}{{ else -}}
-            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}` and `zpool scrub ${pool}`. If it is the disk${disk_name}: ${replace}.
+            Find the cause: ${smartctl}. If it was a cable: `sudo zpool clear ${pool}` and `sudo zpool scrub ${pool}`. If it is the disk${disk_name}: ${replace}.
             {{- end }}
           description: >-
             ${info}
@@ -532,7 +536,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), dropped disk alert cleared
           action: >-
-            Look for the cause in `sudo dmesg -T`. Then `zpool scrub ${pool}` ends this alert, also if you pulled the disk yourself.
+            Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub ${pool}` ends this alert, also if you pulled the disk yourself.
           description: A bad cable, weak power or a dying disk will drop it again.
           runbook_url: /runbooks/ZfsDiskDropped
 
@@ -610,7 +614,7 @@ groups:
           action: >-
             ${info}
             {{ range $info }}Check the cable of the disk ({{ .Labels.name }}). If it does not come back: ${steps}.
-            {{- else }}See what is wrong with it: `zpool status ${pool}`. Remove it with `zpool remove`, then add a new one.{{ end }}
+            {{- else }}See what is wrong with it: `sudo zpool status ${pool}`. The runbook says how to replace it.{{ end }}
           description: >-
             ${info}
             {{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool }} fails, nothing takes its place.
@@ -640,7 +644,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver alert cleared
           action: >-
-            Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool iostat -v
+            Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo zpool iostat -v
             ${pool} 5`.
           description: >-
             Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
@@ -673,14 +677,14 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed for {{ $value }} days.
-            Run zpool scrub ${pool}
+            Run sudo zpool scrub ${pool}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub alert cleared
           action: >-
             {{ if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
-            Import the pool, run `zpool scrub -w ${pool}`, and wait 20 seconds before you export it again.
+            Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w ${pool}`, and wait 20 seconds before you export it.
             {{- else -}}
-            Start one: `zpool scrub ${pool}`. Then find out why none ran:
+            Start one: `sudo zpool scrub ${pool}`. Then find out why none ran:
             `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
           description: >-
             A scrub reads all data and repairs silent corruption while there is still a good copy.
