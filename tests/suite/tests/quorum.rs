@@ -7,6 +7,7 @@ mod damaged;
 mod etcd;
 mod installed;
 mod phone;
+mod procedures;
 mod promotion;
 mod random;
 mod story;

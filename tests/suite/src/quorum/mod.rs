@@ -8,7 +8,7 @@
 //!   exporters about a node.
 //! - [`stop_result`]: the result of stopping one node. [`report`]: all results as Markdown.
 //! - [`random`]: random faults, and a real stop after each "yes".
-//! - [`runbook`]: the steps of a runbook, for a test that follows them.
+//! - [`runbook`]: the commands that end an alarm of etcd.
 
 pub mod expectation;
 mod expected;

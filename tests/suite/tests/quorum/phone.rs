@@ -10,9 +10,9 @@ use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::wait::until;
 use gjallarhorn_suite::contract::line;
+use gjallarhorn_suite::quorum::faults;
 use gjallarhorn_suite::quorum::play::Print;
-use gjallarhorn_suite::quorum::{faults, runbook};
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 /// On a busy machine it takes this long until a voter that is back counts again.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -72,8 +72,8 @@ fn the_runbook_repairs_a_cluster_with_a_crashed_voter() -> Result<()> {
     Ok(())
 }
 
-/// Does the steps of a runbook. Steps that begin with "If" are skipped, because their condition is
-/// not met here.
+/// Runs the blocks of a runbook. Its steps for other causes have their commands in a sentence or
+/// behind a link.
 fn follow_runbook(
     page: &str,
     cluster: &mut Cluster,
@@ -81,30 +81,19 @@ fn follow_runbook(
     crashed: u8,
     print: Print<'_>,
 ) -> Result<()> {
-    let steps = runbook::steps(&tree::read(&checkout().join("rules/runbooks").join(page))?);
+    let text = tree::read(&checkout().join("rules/runbooks").join(page))?;
+    let steps = runbook::blocks(&text, "## Do");
     ensure!(steps.len() >= 3, "{page} has too few steps: {steps:#?}");
     let exporter = exporters
         .iter()
         .find(|exporter| exporter.number() == crashed)
         .context("no exporter on the host")?;
     for step in steps {
-        if step.text.starts_with("If ") {
-            continue;
-        }
         let name = cluster.node(crashed)?.name();
-        print(&format!(
-            "{page}, step {}: {}",
-            step.number,
-            step.commands.trim()
-        ));
-        let (code, output) =
-            exporter.run_commands(cluster, &step.commands.replace("NODE", &name))?;
+        print(&format!("{page}: {}", step.trim()));
+        let (code, output) = exporter.run_commands(cluster, &step.replace("NODE", &name))?;
         print(&output);
-        ensure!(
-            code == 0,
-            "step {} of {page} ended with {code}:\n{output}",
-            step.number
-        );
+        ensure!(code == 0, "{page}: {step} ended with {code}:\n{output}");
         wait_until_healthy(exporters)?;
     }
     Ok(())

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::place::{checkout, temporary};
 use gjallarhorn_rig::process::Running;
 use gjallarhorn_rig::wait::{never, until};
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 use super::home::Home;
 
@@ -26,10 +26,10 @@ pub(super) fn run(
     broken: Option<u8>,
 ) -> Result<(Vec<u8>, String)> {
     let page = tree::read(&checkout().join("docs/microk8s-upgrade.md"))?;
-    let (_, rest) = page
-        .split_once("```sh\nfor node in pi-2 pi-3 pi-1")
+    let block = runbook::block_with(&page, "safe-to-stop --wait")?;
+    let body = block
+        .strip_prefix("for node in pi-2 pi-3 pi-1")
         .context("the loop")?;
-    let (body, _) = rest.split_once("```").context("the end of the loop")?;
     // The wait for a node that never comes back is cut short.
     let body = body.replace("--timeout 15m", "--timeout $(cat timeout)");
     let folder = temporary()?;
