@@ -210,7 +210,7 @@ tests:
               evidence: "fault 420 420 QuorumLost/critical/microk8s\ninterval 15"
               summary: "microk8s: no quorum, nothing can be changed (1 of 3 voters)"
               over: "microk8s: lost quorum alert cleared"
-              action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "Start the nodes that are down, one by one. Do not let a node leave, and do not remove or reset one."
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
@@ -264,7 +264,7 @@ tests:
               evidence: "fault 300 300 QuorumLost/critical/microk8s\ninterval 15"
               summary: "microk8s: no leader, nothing can be changed (3 of 3 voters)"
               over: "microk8s: lost quorum alert cleared"
-              action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "Start the nodes that are down, one by one. Do not let a node leave, and do not remove or reset one."
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
@@ -496,7 +496,8 @@ tests:
               summary: "microk8s: datastore accepts no writes, the Kubernetes API hangs. Restart MicroK8s on pi-2"
               over: "microk8s: frozen datastore alert cleared"
               action: >-
-                On pi-2: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last
+                On pi-2: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer
+                stores the last
                 write, most often since its disk was full for a moment.
               description: >-
                 The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write.
@@ -510,7 +511,7 @@ tests:
               evidence: "fault 300 300 QuorumLost/critical/microk8s\ninterval 15"
               summary: "microk8s: no quorum, nothing can be changed (1 of 3 voters). Restart MicroK8s on pi-2"
               over: "microk8s: lost quorum alert cleared"
-              action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "Start the nodes that are down, one by one. Do not let a node leave, and do not remove or reset one."
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.

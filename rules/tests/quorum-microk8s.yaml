@@ -27,7 +27,7 @@ tests:
               evidence: "fault 600 600 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down, its datastore has a quorum. Read the log of kubelite on pi-1"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not let a node leave, and do not remove or reset one."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
@@ -69,7 +69,7 @@ tests:
               evidence: "fault 600 600 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down, it cannot use its datastore. Read the log of kubelite on pi-1"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not let a node leave, and do not remove or reset one."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
@@ -106,7 +106,7 @@ tests:
               evidence: "fault 600 600 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down. Read the log of kubelite on pi-1"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not let a node leave, and do not remove or reset one."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
@@ -221,7 +221,7 @@ tests:
               evidence: "fault 1920 1920 NodeListMismatch/warning/microk8s/pi-2\ninterval 60"
               summary: "microk8s: Node pi-2 is left over, its address has another name now. Delete it"
               over: "microk8s: pi-2, node list alert cleared"
-              action: "Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node pi-2`."
+              action: "Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps."
               description: "`kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows."
               condition: 'quorum_kubernetes_node_mismatch == 1'
               runbook_url: "/runbooks/NodeListMismatch"
@@ -293,7 +293,7 @@ tests:
               evidence: "fault 480 480 ApiServerDown/warning/microk8s/pi-1\ninterval 60"
               summary: "microk8s: Kubernetes is not ready on pi-1, server.crt has expired. Renew it"
               over: "microk8s: pi-1, API server alert cleared"
-              action: "On pi-1: `sudo /snap/bin/microk8s refresh-certs -e server.crt`."
+              action: "On pi-1: renew the certificates as the runbook says."
               description: "The API server on this node is not ready, although the host is up. Another node still has one."
               condition: 'max by (node) (quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/ApiServerDown"
@@ -305,7 +305,7 @@ tests:
               evidence: "fault 1080 1080 KubernetesDown/critical/microk8s\ninterval 60"
               summary: "microk8s: Kubernetes is down, server.crt has expired. Renew it on each node"
               over: "microk8s: Kubernetes down alert cleared"
-              action: "On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "On each node of the control plane: renew the certificates as the runbook says. Do not let a node leave, and do not remove or reset one."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"

@@ -29,7 +29,7 @@ tests:
               evidence: "fault 1200 1200 QuorumLost/critical/microk8s\ninterval 60"
               summary: "microk8s: no quorum, nothing can be changed (1 of 3 voters)"
               over: "microk8s: lost quorum alert cleared"
-              action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "Start the nodes that are down, one by one. Do not let a node leave, and do not remove or reset one."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
@@ -42,7 +42,7 @@ tests:
               summary: "microk8s: pi-4 is a cluster of its own. Let it join, or give its cluster another name"
               over: "microk8s: pi-4, separate cluster alert cleared"
               action: >-
-                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                If the node should be a member, let it join as the runbook says. It loses its own Kubernetes
                 objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
@@ -121,7 +121,7 @@ tests:
               evidence: "fault 1200 1200 QuorumLost/critical/microk8s\ninterval 60"
               summary: "microk8s: no quorum, nothing can be changed (0 of 1 voters)"
               over: "microk8s: lost quorum alert cleared"
-              action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "Start the nodes that are down, one by one. Do not let a node leave, and do not remove or reset one."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
@@ -134,7 +134,7 @@ tests:
               summary: "microk8s: pi-1 is a cluster of its own. Let it join, or give its cluster another name"
               over: "microk8s: pi-1, separate cluster alert cleared"
               action: >-
-                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                If the node should be a member, let it join as the runbook says. It loses its own Kubernetes
                 objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
@@ -145,7 +145,7 @@ tests:
               summary: "microk8s: pi-2 is a cluster of its own. Let it join, or give its cluster another name"
               over: "microk8s: pi-2, separate cluster alert cleared"
               action: >-
-                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                If the node should be a member, let it join as the runbook says. It loses its own Kubernetes
                 objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
@@ -181,7 +181,7 @@ tests:
               evidence: "fault 1200 1200 QuorumLost/critical/microk8s\ninterval 60"
               summary: "microk8s: no quorum, nothing can be changed (1 of 3 voters)"
               over: "microk8s: lost quorum alert cleared"
-              action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "Start the nodes that are down, one by one. Do not let a node leave, and do not remove or reset one."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
@@ -195,7 +195,7 @@ tests:
               summary: "microk8s: 2 clusters have this name, one hides the faults of another. Give each its own"
               over: "microk8s: separate cluster alert cleared"
               action: >-
-                To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes
+                If the node should be a member, let it join as the runbook says. It loses its own Kubernetes
                 objects. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
               condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
@@ -244,7 +244,7 @@ tests:
               evidence: "fault 1200 1200 QuorumLost/critical/microk8s\ninterval 60"
               summary: "microk8s: no quorum, nothing can be changed (0 of 1 voters). pi-1 has a new IP address"
               over: "microk8s: lost quorum alert cleared"
-              action: "A start does not repair pi-1: run `gjallarhorn-exporter explain quorum` there. Do not run `microk8s leave`, `remove-node` or `reset`."
+              action: "A start does not repair pi-1: run `gjallarhorn-exporter explain quorum` there. Do not let a node leave, and do not remove or reset one."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
@@ -320,8 +320,8 @@ tests:
               summary: "microk8s: member pi-4 is down, it has a gap in its log. See the runbook"
               over: "microk8s: member pi-4, not responding alert cleared"
               action: >-
-                On pi-4: `microk8s start`. If it stays down, see the runbook. If the node is gone for good, run on another one: `microk8s
-                remove-node 10.0.0.4 --force`.
+                On pi-4: `microk8s start`. If it stays down, see the runbook. If the node is gone for good, remove it as the
+                runbook says. Its address is 10.0.0.4.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
@@ -331,8 +331,8 @@ tests:
               summary: "microk8s: member pi-5 has not responded for 12 min. Start it, or remove it if it no longer exists"
               over: "microk8s: member pi-5, not responding alert cleared"
               action: >-
-                On pi-5: `microk8s start`. If it stays down, see the runbook. If the node is gone for good, run on another one: `microk8s
-                remove-node pi-5 --force`.
+                On pi-5: `microk8s start`. If it stays down, see the runbook. If the node is gone for good, remove it as the
+                runbook says.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
@@ -356,7 +356,7 @@ tests:
               subjects: "pi-1 pi-2"
               summary: "microk8s: cluster.crt on 2 nodes expires in 20 days. Renew it"
               over: "microk8s: cluster.crt, certificate expiry alert cleared"
-              action: "On pi-1, pi-2: renew it as the runbook says. `microk8s refresh-certs` alone is not enough."
+              action: "On pi-1, pi-2: renew it as the runbook says. The usual command of MicroK8s is not enough for this file."
               description: "All members have this certificate, so they all reject each other from the same minute on."
               condition: 'floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30'
               runbook_url: /runbooks/CertExpiring
@@ -366,7 +366,7 @@ tests:
               subjects: "pi-2"
               summary: "microk8s: front-proxy-client.crt on pi-2 has expired. Renew it"
               over: "microk8s: front-proxy-client.crt, certificate expiry alert cleared"
-              action: "On pi-2: `sudo /snap/bin/microk8s refresh-certs -e front-proxy-client.crt`, one node at a time."
+              action: "On pi-2: renew it as the runbook says, one node at a time."
               description: "Without it, `kubectl top` and other extensions of the API fail."
               condition: 'floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30'
               runbook_url: /runbooks/CertExpiring

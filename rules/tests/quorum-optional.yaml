@@ -175,10 +175,10 @@ tests:
           - exp_labels: {severity: warning, cluster: microk8s, node: pi-2}
             exp_annotations:
               evidence: "fault 660 660 RemovedNodeRunning/warning/microk8s/pi-2\ninterval 60"
-              summary: "microk8s: pi-2 was removed but is still running, its pods are not managed. Run leave there"
+              summary: "microk8s: pi-2 was removed but is still running, its pods are not managed. Let it leave"
               over: "microk8s: pi-2, removed node alert cleared"
               action: >-
-                On pi-2: `microk8s leave`.
+                On pi-2: let it leave the cluster as the runbook says.
               description: "The node is running, but the leader does not list it as a member."
               condition: 'max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 1'
               runbook_url: /runbooks/RemovedNodeRunning
@@ -265,7 +265,7 @@ tests:
               summary: "pi-1: 190.7MiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-1: datastore disk space alert cleared"
               action: >-
-                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.
+                See what takes up the space: `sudo du -xh / | sort -h | tail -20`. The runbook says what is safe to delete.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
               condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'
@@ -276,7 +276,7 @@ tests:
               summary: "pi-2: 3.725GiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-2: datastore disk space alert cleared"
               action: >-
-                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.
+                See what takes up the space: `sudo du -xh / | sort -h | tail -20`. The runbook says what is safe to delete.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
               condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'
@@ -304,7 +304,7 @@ tests:
               summary: "pi-1: dqlite found 1 corrupt file and repaired the datastore. Check the disk"
               over: "pi-1: corrupt datastore files alert cleared"
               action: >-
-                Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*`
+                Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*`
                 files.
               description: >-
                 dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
@@ -411,7 +411,7 @@ tests:
               summary: "pi-1: 93 % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr"
               over: "pi-1: async I/O limit alert cleared"
               action: >-
-                Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into
+                Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into
                 `/etc/sysctl.d/60-aio.conf`.
               description: "Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows."
               condition: 'floor(100 * host_aio_requests / host_aio_requests_max) >= 90'

@@ -20,7 +20,7 @@ tests:
               evidence: "fault 360 360 EtcdAlarm/critical/k3s/NOSPACE\ninterval 60"
               summary: "k3s: etcd accepts no writes, its database is full. Compact and defragment it"
               over: "k3s: etcd NOSPACE alert cleared"
-              action: "Run `etcdctl compact` and `etcdctl defrag` as the runbook says, then `etcdctl alarm disarm`."
+              action: "Compact and defragment the database, then disarm the alarm. The runbook has the steps."
               description: "etcd has raised the alarm NOSPACE. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max by (cluster, alarm) (quorum_alarm) == 1'
               runbook_url: /runbooks/EtcdAlarm
@@ -33,7 +33,7 @@ tests:
               evidence: "fault 1200 1200 EtcdAlarm/critical/k3s/CORRUPT\ninterval 60"
               summary: "k3s: etcd accepts no writes, the data of pi-2 is corrupt. Replace that member"
               over: "k3s: etcd CORRUPT alert cleared"
-              action: "Stop and replace the member as the runbook says, then `etcdctl alarm disarm`."
+              action: "Stop and replace the member, then disarm the alarm. The runbook has the steps."
               description: "etcd has raised the alarm CORRUPT. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max by (cluster, alarm) (quorum_alarm) == 1'
               runbook_url: /runbooks/EtcdAlarm
@@ -87,8 +87,7 @@ tests:
               summary: "k3s: member pi-4 has not responded for 12 min. Start it, or remove it if it no longer exists"
               over: "k3s: member pi-4, not responding alert cleared"
               action: >-
-                On pi-4: start etcd. If it stays down, see the runbook. If the node is gone for good, run on another one: `etcdctl member
-                remove ID`.
+                On pi-4: start etcd. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember

@@ -200,7 +200,9 @@ fn ha_reason(reason: HaReason) -> &'static str {
         HaReason::LowMemoryGuard => {
             "MicroK8s turned dqlite off on this node because it has too little memory"
         }
-        HaReason::AddonDisabled => "The ha-cluster addon is off: `microk8s enable ha-cluster`",
+        HaReason::AddonDisabled => {
+            "The ha-cluster addon is off: the runbook HaNotEnabled says how to enable it"
+        }
         HaReason::Unreachable => "No member could be reached",
         HaReason::NoQuorum => {
             "Not enough voters for a quorum, nothing can be written. Start the nodes that are down"

@@ -75,9 +75,9 @@ groups:
           over: >-
             {{ $labels.cluster }}: Kubernetes down alert cleared
           action: >-
-            {{ if ${expired} }}On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
-            On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`,
-            `remove-node` or `reset`.
+            {{ if ${expired} }}On each node of the control plane: renew the certificates as the runbook says{{ else -}}
+            On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not let a node leave,
+            and do not remove or reset one.
           description: >-
             No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
           runbook_url: /runbooks/KubernetesDown
@@ -109,7 +109,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared
           action: >-
-            On {{ $labels.node }}: {{ if ${expired_here} }}`sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+            On {{ $labels.node }}: {{ if ${expired_here} }}renew the certificates as the runbook says{{ else -}}
             `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{ end }}.
           description: >-
             The API server on this node is not ready, although the host is up. Another node still has one.
@@ -246,7 +246,7 @@ groups:
             {{ $labels.cluster }}: {{ $labels.node }}, node list alert cleared
           action: >-
             {{ if query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node) -}}
-            Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{ $labels.node }}`.
+            Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps.
             {{- else }}Compare the two lists: `gjallarhorn-exporter explain quorum`.{{ end }}
           description: >-
             `kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows.

@@ -161,12 +161,11 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Run leave
-            there
+            {{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Let it leave
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared
           action: >-
-            On {{ $labels.node }}: {{ if ${etcd} }}stop etcd{{ else }}`microk8s leave`{{ end }}.
+            On {{ $labels.node }}: {{ if ${etcd} }}stop etcd{{ else }}let it leave the cluster as the runbook says{{ end }}.
           description: >-
             The node is running, but the leader does not list it as a member.
           runbook_url: /runbooks/RemovedNodeRunning
@@ -244,7 +243,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: datastore disk space alert cleared
           action: >-
-            See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.
+            See what takes up the space: `sudo du -xh / | sort -h | tail -20`. The runbook says what is safe to delete.
           description: >-
             dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
           runbook_url: /runbooks/StoreDiskLow
@@ -264,7 +263,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: corrupt datastore files alert cleared
           action: >-
-            Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
+            Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
           description: >-
             dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
           runbook_url: /runbooks/StoreCorrupt
@@ -328,7 +327,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: async I/O limit alert cleared
           action: >-
-            Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.
+            Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.
           description: >-
             Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
           runbook_url: /runbooks/AioExhausted

@@ -17,7 +17,9 @@ pub(super) fn section(assessment: &Assessment, out: &mut String) {
     for machine in &status.machines {
         let _ = writeln!(out, "  {}", row(machine));
         if assessment.has_expired(machine) {
-            out.push_str("      server.crt has expired: `sudo /snap/bin/microk8s refresh-certs -e server.crt` there, which does not stop the datastore\n");
+            out.push_str(
+                "      server.crt has expired: renew it there, as the runbook CertExpiring says\n",
+            );
         }
         for note in notes(machine, &status.machines) {
             let _ = writeln!(out, "      {note}");
@@ -101,7 +103,8 @@ fn notes(machine: &Machine, all: &[Machine]) -> Vec<String> {
                 .to_owned()
         }
         Mismatch::LeftOver => {
-            format!("another Node has its address, as after a rename: `microk8s kubectl delete node {name}`")
+            "another Node has its address, as after a rename: the runbook NodeListMismatch says how to delete this one"
+                .to_owned()
         }
     });
     let label = |label| {

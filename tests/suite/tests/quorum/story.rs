@@ -223,7 +223,7 @@ fn rename(home: &mut Home) -> Result<()> {
         &[r#"node="pi-3""#, "control_plane"],
         1.0,
     )?;
-    home.explains("`microk8s kubectl delete node attic`")?;
+    home.explains("the runbook NodeListMismatch says how to delete this one")?;
     home.record_healthy(2)?;
     home.kubernetes.shell("kubectl delete node attic")?;
     home.record_healthy(3)

@@ -12,7 +12,8 @@ use crate::model::{ClusterStatus, Input, Peer, SafeToStop, StopAdvice};
 /// A node that has been down for longer is not the one that was stopped last, in seconds.
 const LONG_DOWN: u64 = 24 * 3600;
 /// What to do about a service of MicroK8s that fails.
-const JOURNAL: &str = "if that lasts, read `journalctl -u snap.microk8s.daemon-kubelite` there";
+const JOURNAL: &str =
+    "if that lasts, read `sudo journalctl -u snap.microk8s.daemon-kubelite` there";
 
 struct Objection<'a> {
     /// It does not concern the stop of this machine.
@@ -178,6 +179,6 @@ fn until_back(machine: &Machine) -> String {
         (None, None) => &machine.name,
     };
     format!(
-        "; wait until it is back or has been down for a day, or if it is gone for good run `microk8s remove-node {node} --force`"
+        "; wait until it is back or has been down for a day, or if it is gone for good remove {node} as docs/procedures/cluster.md says"
     )
 }

@@ -226,7 +226,7 @@ fn a_node_that_is_down_blocks_for_a_day_and_says_what_ends_that() {
     assert!(
         status.advice[0]
             .sentence
-            .ends_with("run `microk8s remove-node pi-d --force`."),
+            .ends_with("remove pi-d as docs/procedures/cluster.md says."),
         "{status:?}"
     );
     cluster.nodes()[3].since = Some(NOW - DAY - 1);

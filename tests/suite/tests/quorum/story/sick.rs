@@ -49,7 +49,7 @@ fn expired(home: &mut Home) -> Result<()> {
             1.0,
         )?;
     }
-    home.explains("server.crt has expired: `sudo /snap/bin/microk8s refresh-certs -e server.crt`")?;
+    home.explains("server.crt has expired: renew it there, as the runbook CertExpiring says")?;
     home.record(20)?;
     home.kubernetes.renew_certificate(365)?;
     home.record_healthy(5)
