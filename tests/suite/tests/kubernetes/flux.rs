@@ -61,3 +61,9 @@ fn commits_upgrade_and_repair_the_last_release() -> Result<()> {
 fn a_commit_that_adds_something_is_reverted() -> Result<()> {
     start()?.play_additions()
 }
+
+#[test]
+#[ignore = "needs root and a Kubernetes node"]
+fn the_monitoring_runs_again_on_a_node_that_was_deleted_and_is_back() -> Result<()> {
+    start()?.play_return_of_the_node()
+}

@@ -3,8 +3,12 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads the transcript")]
 
+use std::collections::BTreeSet;
+
 use gjallarhorn_rig::discord::Message;
 use gjallarhorn_service::Timestamp;
+use gjallarhorn_suite::runbook::blocks;
+use serde_json::json;
 
 use super::operator::start_operator;
 use super::*;
@@ -17,8 +21,8 @@ const REGISTRY: &str = "{version: 0.1, log: {level: info}, http: {addr: ':32000'
     storage: {filesystem: {rootdirectory: /var/lib/registry}}}";
 
 /// The certificate of the test's Discord server.
-const VALUES: &str = "router: {config: {discord: {phone: \
-                      {extra_root_file: /etc/gjallarhorn/secrets/discord/ca.pem}}}}";
+const CONFIG: &str =
+    "config: {discord: {phone: {extra_root_file: /etc/gjallarhorn/secrets/discord/ca.pem}}}";
 
 /// What each one breaks, as a script of `sed` for the file.
 const WRONG_IMAGE: &str = r"s/^\( *\)discordSecret:.*/&\n\1image: {tag: missing}/";
@@ -26,9 +30,29 @@ const MISSING_SECRET: &str = "s/discordSecret: discord/discordSecret: missing/";
 const BAD_CONFIGURATION: &str = "s/config: {/config: {mention: me, /";
 /// These add something, and each has the reason for which the router's pod then waits.
 const ADDITIONS: [(&str, &str); 2] = [
-    ("secrets: [heartbeat]", "ContainerCreating"),
-    ("nodeSelector: {is: impossible}", "Unschedulable"),
+    (
+        r"s/^\( *\)router:$/&\n\1  secrets: [heartbeat]/",
+        "ContainerCreating",
+    ),
+    ("s/nodeSelector: {/&is: impossible, /", "Unschedulable"),
 ];
+
+/// The pods of the router, Prometheus and Alertmanager.
+const MONITORING: [&str; 3] = [
+    "-n gjallarhorn pod/gjallarhorn-router-0",
+    "-n monitoring pod/prometheus-main-0",
+    "-n monitoring pod/alertmanager-main-0",
+];
+
+/// What `microk8s leave` and `remove-node` do. The node has process ids of its own.
+const LEAVE: &str = r#"
+pid=$(pidof kubelet)
+cp "/proc/$pid/cmdline" /var/lib/kubelet-command
+kill -KILL "$pid"
+kubectl delete node odin
+"#;
+/// The kubelet registers a new Node.
+const JOIN: &str = r#"mapfile -d '' command </var/lib/kubelet-command; exec "${command[@]}""#;
 
 /// A cluster that follows the Git repository `home`, whose clone is `/var/lib/clone`.
 pub(super) struct Cluster {
@@ -77,13 +101,14 @@ impl Cluster {
         let page = tree::read(&checkout().join("docs/gitops.md"))?;
         let commands = commands(&page, heading, &self.phone)?;
         let commands = commands.replace("192.168.1.11", &Node::ADDRESS.to_string());
+        let commands = commands.replace("pi-1", "odin");
         Ok(commands.replace("../YOUR-REPOSITORY", "/var/lib/clone"))
     }
 
     /// The user's file in the clone.
     fn file(&self) -> Result<String> {
         let copy = self.step(self.tool)?;
-        Ok(copy.rsplit(' ').next().context("no file")?.to_owned())
+        Ok(copy.rsplit('>').next().context("no file")?.to_owned())
     }
 
     /// Runs commands that write to `dist`. Another test may do so at the same time.
@@ -124,10 +149,95 @@ impl Cluster {
     }
 
     fn add_values(&self) -> Result<()> {
-        let script = format!(r"s#^\( *\)discordSecret:.*#&\n\1{VALUES}#");
-        self.node
-            .shell(&format!("sed -i '{script}' {}", self.file()?))
-            .map(drop)
+        // The files of 0.3.0 lack the key `router`.
+        let commands = format!(
+            r"file={}
+              grep -q '^ *router:$' $file || sed -i 's/^\( *\)discordSecret:.*/&\n\1router:/' $file
+              sed -i 's#^\( *\)router:$#&\n\1  {CONFIG}#' $file",
+            self.file()?
+        );
+        self.node.shell(&commands).map(drop)
+    }
+
+    /// Step 2. The stack's chart would pass the node and the volumes on to the operator.
+    fn choose_the_node(&self) -> Result<()> {
+        let step =
+            self.step("## 2. Choose a node, and send the alerts of the stack to the router")?;
+        let values = self.in_checkout(&format!("({step}) >&2\ncat dist/microk8s-values.yaml"))?;
+        let values: Value = yaml_serde::from_str(&values)?;
+        for (kind, storage) in [("prometheus", "storageSpec"), ("alertmanager", "storage")] {
+            let spec = &values[kind][format!("{kind}Spec")];
+            let patch =
+                json!({"spec": {"nodeSelector": spec["nodeSelector"], "storage": spec[storage]}});
+            self.node.shell(&format!(
+                "kubectl -n monitoring patch {kind} main --type merge --patch '{patch}'"
+            ))?;
+        }
+        Ok(())
+    }
+
+    /// Installs by the page. Then the Node is deleted and comes back, and at last the monitoring
+    /// begins again with new volumes.
+    pub(super) fn play_return_of_the_node(self) -> Result<()> {
+        self.push_and_copy()?;
+        self.choose_the_node()?;
+        self.node.shell(&self.step("## 3. Store the webhook")?)?;
+        self.commit("")?;
+        self.wait_for_monitoring()?;
+        self.node.shell(&self.step("## 5. Ring your phone")?)?;
+        let lost = self.lose_a_disk()?;
+        let volumes = self.claims()?;
+        assert_eq!(volumes.len(), MONITORING.len(), "{volumes:?}");
+
+        self.node.shell(LEAVE)?;
+        // Kubernetes deletes the pods of a Node that is gone, and their successors have no place.
+        self.wait_for_each("{.status.phase}", |phase| phase == "Pending")?;
+        let _kubelet = self.node.program("bash").args(["-c", JOIN]).start()?;
+        self.wait_for_monitoring()?;
+        assert_eq!(self.claims()?, volumes);
+        self.is_open(&lost)?;
+        set_pool(&self.node, "exhausted")?;
+        self.message("🔴 odin: pool tank DEGRADED")?;
+
+        self.move_the_monitoring()?;
+        let new = self.claims()?;
+        assert_eq!(new.difference(&volumes).count(), MONITORING.len());
+        Ok(())
+    }
+
+    /// There is no other node, so only the volumes change.
+    fn move_the_monitoring(&self) -> Result<()> {
+        let page = tree::read(&checkout().join("docs/procedures/apps.md"))?;
+        for block in blocks(&page, "## Move the monitoring to another node") {
+            self.wait_for_monitoring()?;
+            println!("$ {block}\n{}", self.node.shell(&block)?);
+        }
+        Ok(())
+    }
+
+    /// The uids of all claims.
+    fn claims(&self) -> Result<BTreeSet<String>> {
+        let list = "kubectl get pvc -A -o jsonpath={.items[*].metadata.uid}";
+        let uids = self.node.shell(list)?;
+        Ok(uids.split_whitespace().map(str::to_owned).collect())
+    }
+
+    /// Waits until the router, Prometheus and Alertmanager are ready, each on a node of its choice.
+    fn wait_for_monitoring(&self) -> Result<()> {
+        let fields = r#"{.status.conditions[?(@.type=="Ready")].status} {.spec.nodeSelector}"#;
+        self.wait_for_each(fields, |seen| seen.starts_with("True {"))
+    }
+
+    /// Waits until these fields of each of the three pods pass the check.
+    fn wait_for_each(&self, fields: &str, check: fn(&str) -> bool) -> Result<()> {
+        for pod in MONITORING {
+            let get = format!("sleep 1; kubectl get {pod} -o 'jsonpath={fields}'");
+            let passed = until(&format!("{fields} of {pod}"), PODS, || {
+                self.node.shell(&get).ok().filter(|seen| check(seen.trim()))
+            });
+            passed.with_context(|| pods(&self.node))?;
+        }
+        Ok(())
     }
 
     /// Installs by the page, upgrades by the page, and reverts three bad commits.
@@ -177,9 +287,8 @@ impl Cluster {
         self.push_and_copy()?;
         self.commit("")?;
         self.wait_for_router("")?;
-        for (addition, reason) in ADDITIONS {
-            let mistake = format!("s/router: {{config/router: {{{addition}, config/");
-            self.break_and_revert(&mistake, reason, "healthy")?;
+        for (mistake, reason) in ADDITIONS {
+            self.break_and_revert(mistake, reason, "healthy")?;
         }
         self.router("send-test").map(drop)
     }
