@@ -172,7 +172,7 @@ fn live(zfs: &Zfs, name: &str, now: Timestamp, out: &mut String) {
             let _ = writeln!(out, "  writes      STUCK for {} ({from}txgs)", span(*time));
             let _ = writeln!(
                 out,
-                "    A disk neither answers nor fails. Look for it in `dmesg -T`; `zpool` may hang too."
+                "    A disk neither answers nor fails. Look for it in `sudo dmesg -T`; `zpool` may hang too."
             );
         }
         Ok(Some(time)) => drop(writeln!(

@@ -94,7 +94,7 @@ families! {
     /// Problems that `zpool status` can report, each evaluated separately: 1 if the pool has it, 0
     /// if not, no sample if that is unknown.
     pub POOL_CONDITION = gauge "zfs_pool_condition" None [pool, condition: Condition::WORDS];
-    /// 1 if `zpool status -x` would call the pool healthy. Blocks smaller than those of a device do
+    /// 1 if `zpool status` would call the pool healthy. Blocks smaller than those of a device do
     /// not count as a problem.
     pub POOL_HEALTHY = gauge "zfs_pool_healthy" None [pool];
     /// Approximate number of permanent data errors: files, blocks or metadata that cannot be
@@ -287,7 +287,7 @@ families! {
     /// supports it.
     pub VDEV_IO_BYTES = counter "zfs_vdev_io_bytes_total" Bytes [pool, vdev, op: &["read", "write", "trim"]];
     /// Time that a disk took for each successful read and write since the import: `disk_wait` of
-    /// `zpool iostat -l`. The sum is an estimate from buckets that double in size.
+    /// `zpool iostat`. The sum is an estimate from buckets that double in size.
     pub VDEV_IO_DURATION = histogram "zfs_vdev_io_duration_seconds" Seconds [pool, vdev, op: &["read", "write"]];
     /// How many times longer a disk took in the last five minutes than the median of the disks of
     /// its kind in its vdev. No sample for an idle disk, one without such neighbours, or during a

@@ -4,7 +4,7 @@
 use gjallarhorn_zfs::parse::model::VdevState;
 use gjallarhorn_zfs::parse::repair::Step;
 
-use super::command::{MAPPED, PARTITION, quoted};
+use super::command::{MAPPED, PARTITION, for_user, quoted};
 use super::survey::{Member, Presence};
 use crate::families::Next;
 use crate::history::Damage;
@@ -120,7 +120,7 @@ impl<'a> Case<'a> {
         let pool = quoted(&disk.pool);
         let replace = self
             .replacement()
-            .unwrap_or_else(|| format!("`{}`, where NEW is the new disk", disk.replace));
+            .unwrap_or_else(|| format!("`{}`, where NEW is the new disk", for_user(&disk.replace)));
         let spare = if next == Next::Spared {
             "A spare has taken over. "
         } else {
@@ -129,25 +129,26 @@ impl<'a> Case<'a> {
         let (first, otherwise) = match next {
             Next::Wait => {
                 return format!(
-                    "Let the resilver finish, and pull no disk until then. Its progress: `zpool status {pool}`."
+                    "Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {pool}`."
                 );
             }
             Next::Check => {
                 return format!(
                     "Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power \
-                     supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {pool}` and `zpool scrub {pool}`."
+                     supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {pool}` and `sudo zpool scrub {pool}`."
                 );
             }
             Next::Reconnect => (
                 format!(
-                    "Check cable and power of the disk ({name}), then run `zpool clear {pool}`."
+                    "Check cable and power of the disk ({name}), then run `sudo zpool clear {pool}`."
                 ),
                 "A new disk cannot be filled without it.".to_owned(),
             ),
             Next::Import => {
                 return format!(
-                    "The disk ({name}) is connected under another name. {}.",
-                    self.import()
+                    "The disk ({name}) is connected under another name. Give ZFS the new name: {}. With OpenZFS 2.1, follow the \
+                     runbook ZfsPoolDegraded instead.",
+                    self.renaming()
                 );
             }
             Next::Online => (
@@ -179,18 +180,19 @@ impl<'a> Case<'a> {
                     let guid = part.disk.guid;
                     // An online device lacks only data. Only `clear` takes a fault back.
                     match part.disk.state {
-                        Some(VdevState::Online) => format!("zpool scrub {pool}"),
+                        Some(VdevState::Online) => format!("sudo zpool scrub {pool}"),
                         Some(VdevState::Faulted | VdevState::Degraded) => {
-                            format!("zpool clear {pool} {guid}")
+                            format!("sudo zpool clear {pool} {guid}")
                         }
-                        _ => format!("zpool online {pool} {guid}"),
+                        _ => format!("sudo zpool online {pool} {guid}"),
                     }
                 }),
         )
     }
 
-    /// How the pools find the disk again. One that the host runs from cannot be exported.
-    fn import(&self) -> String {
+    /// The commands after which the pools find the disk again. They stay in use: an export that
+    /// fails would leave their datasets unmounted.
+    fn renaming(&self) -> String {
         let commands = self
             .parts
             .iter()
@@ -201,18 +203,11 @@ impl<'a> Case<'a> {
                 };
                 let pool = quoted(&part.disk.pool);
                 let guid = part.disk.guid;
-                Some(if self.boots() {
-                    format!("zpool set path={path} {pool} {guid} && zpool online {pool} {guid}")
-                } else {
-                    format!("zpool export {pool} && zpool import -l -d /dev/disk/by-id {pool}")
-                })
+                Some(format!(
+                    "sudo zpool set path={path} {pool} {guid} && sudo zpool online {pool} {guid}"
+                ))
             });
-        let first = if self.boots() {
-            "Give ZFS the new name"
-        } else {
-            "Stop what uses the pool, and import it again"
-        };
-        format!("{first}: {}", listed(commands))
+        listed(commands)
     }
 
     fn replacement(&self) -> Option<String> {
@@ -221,7 +216,7 @@ impl<'a> Case<'a> {
         }
         let mut steps = vec![match self.table() {
             Some(table) => format!(
-                "first copy the partitions to the empty new disk NEW: `sgdisk {table} -R /dev/disk/by-id/NEW && sgdisk -G /dev/disk/by-id/NEW`"
+                "first copy the partitions to the empty new disk NEW: `sudo sgdisk {table} -R /dev/disk/by-id/NEW && sudo sgdisk -G /dev/disk/by-id/NEW`"
             ),
             None => "first partition the new disk NEW like the old one".to_owned(),
         }];
@@ -236,7 +231,7 @@ impl<'a> Case<'a> {
         }
         steps.push(format!(
             "Then run {}",
-            listed(self.parts.iter().map(|part| part.disk.replace.clone()))
+            listed(self.parts.iter().map(|part| for_user(&part.disk.replace)))
         ));
         if self
             .parts

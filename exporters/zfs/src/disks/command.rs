@@ -51,3 +51,13 @@ pub(super) fn replace(pool: &str, vdev: &Vdev, guid: u64, partition: Option<u32>
         _ => format!("zpool replace {pool} {guid} {new}"),
     }
 }
+
+/// The command of [`replace`] as a user pastes it, to be put in backticks. The rules do the same
+/// with the label `replace`, whose value is released.
+pub(crate) fn for_user(replace: &str) -> String {
+    match replace.split_once(" && ") {
+        // The alert ends when the old spare is removed, so the new one comes first.
+        Some((remove, add)) => format!("sudo {add}`, then `sudo {remove}"),
+        None => format!("sudo {replace}"),
+    }
+}

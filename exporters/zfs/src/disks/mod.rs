@@ -26,6 +26,7 @@ use gjallarhorn_zfs::parse::repair::Step;
 pub use crate::identity::{Identity, Layout, Medium, Udev, serial_of_page};
 pub(crate) use advice::{Advice, advise};
 pub use bays::Bays;
+pub(crate) use command::for_user;
 pub(crate) use finder::{Finder, record};
 pub use host::{Drive, Host};
 pub use names::Names;

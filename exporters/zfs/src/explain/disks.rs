@@ -8,7 +8,7 @@ use gjallarhorn_service::text::columns;
 use gjallarhorn_zfs::parse::activity::Latencies;
 use gjallarhorn_zfs::parse::model::{Class, SpareState, Vdev};
 
-use crate::disks::Disk;
+use crate::disks::{Disk, for_user};
 use crate::families::Next;
 use crate::identity::printed;
 use crate::io::does_io;
@@ -54,10 +54,10 @@ pub(super) fn write(report: &Report, temperatures: &BTreeMap<String, i16>, out: 
         {
             let _ = writeln!(
                 out,
-                "  failed      {} ({}): {}",
+                "  failed      {} ({}): `{}`",
                 vdev.class.word(),
                 disk.name,
-                disk.replace
+                for_user(&disk.replace)
             );
         }
         if let Some(ratio) = report

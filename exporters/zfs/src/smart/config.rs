@@ -51,7 +51,7 @@ impl TryFrom<String> for DeviceType {
             .all(|letter| letter.is_ascii_alphanumeric() || ",+/-".contains(letter));
         if !is_word || !written.starts_with(|letter: char| letter.is_ascii_alphanumeric()) {
             return Err(format!(
-                "`{written}` is not a type for `smartctl -d`, such as `sat` or `sntrealtek`"
+                "`{written}` is not a type for the option `-d` of smartctl, such as `sat` or `sntrealtek`"
             ));
         }
         Ok(DeviceType(written))

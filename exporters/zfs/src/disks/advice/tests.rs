@@ -8,7 +8,7 @@ use crate::disks::{Bays, Finder, advise, correct};
 use crate::history::{History, Present};
 
 const COPY: &str = "first copy the partitions to the empty new disk NEW: \
-                    `sgdisk /dev/disk/by-id/ata-sda -R /dev/disk/by-id/NEW && sgdisk -G /dev/disk/by-id/NEW`";
+                    `sudo sgdisk /dev/disk/by-id/ata-sda -R /dev/disk/by-id/NEW && sudo sgdisk -G /dev/disk/by-id/NEW`";
 
 /// A host with these disks. The label of partition 2 has the number of its disk plus 2, and so on.
 fn host(disks: &[(&str, u64)], boots: bool) -> tempfile::TempDir {
@@ -131,7 +131,7 @@ fn ubuntu(boot: VdevState, root: VdevState) -> [Pool; 2] {
 #[test]
 fn the_advice_for_a_boot_disk_has_all_its_pools_whether_it_was_seen_or_not() {
     let steps = format!(
-        "{COPY}. Then run `zpool replace bpool 22 /dev/disk/by-id/NEW-part2` and `zpool replace rpool 23 /dev/disk/by-id/NEW-part3`. \
+        "{COPY}. Then run `sudo zpool replace bpool 22 /dev/disk/by-id/NEW-part2` and `sudo zpool replace rpool 23 /dev/disk/by-id/NEW-part3`. \
          Then restore the boot loader"
     );
     let (both, one) = (
@@ -183,31 +183,31 @@ fn the_step_depends_on_where_the_disk_is() {
             "/dev/sdh3",
             VdevState::CantOpen,
             false,
-            "`zpool export tank && zpool import -l -d /dev/disk/by-id tank`.",
+            "`sudo zpool set path=/dev/disk/by-id/ata-sdb-part3 tank 23 && sudo zpool online tank 23`.",
         ),
         (
             "/dev/sda3",
             VdevState::CantOpen,
             true,
-            "`zpool set path=/dev/disk/by-id/ata-sdb-part3 tank 23 && zpool online tank 23`.",
+            "`sudo zpool set path=/dev/disk/by-id/ata-sdb-part3 tank 23 && sudo zpool online tank 23`.",
         ),
         (
             "/dev/sdb3",
             VdevState::Removed,
             false,
-            "Run `zpool online tank 23`. If the disk (serial …AL20) is broken: first copy",
+            "Run `sudo zpool online tank 23`. If the disk (serial …AL20) is broken: first copy",
         ),
         (
             "/dev/sdh3",
             VdevState::Faulted,
             false,
-            "NEW-part3`. If only a cable was loose: `zpool clear tank 23`.",
+            "NEW-part3`. If only a cable was loose: `sudo zpool clear tank 23`.",
         ),
         (
             "/dev/mapper/luks",
             VdevState::Faulted,
             false,
-            "as /dev/mapper/NEW. Then run `zpool replace tank 23 /dev/mapper/NEW`",
+            "as /dev/mapper/NEW. Then run `sudo zpool replace tank 23 /dev/mapper/NEW`",
         ),
     ] {
         let mut pools = [mirror(

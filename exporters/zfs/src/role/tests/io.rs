@@ -185,11 +185,11 @@ fn explain_names_a_dead_spare_and_a_dead_cache_but_no_spare_in_use() {
     drop(reports);
     let text = stage.role.explain(at(5));
     assert!(
-        text.contains("  failed      spare (WWN …0008): zpool remove"),
+        text.contains("  failed      spare (WWN …0008): `sudo zpool add"),
         "{text}"
     );
     assert!(
-        text.contains("  failed      cache (WWN …0007): zpool remove"),
+        text.contains("  failed      cache (WWN …0007): `sudo zpool add"),
         "{text}"
     );
 }

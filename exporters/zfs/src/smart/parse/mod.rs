@@ -268,7 +268,8 @@ fn why_not(output: &Output) -> Unread {
         _ if says("please try adding '-d") || says("requires option '-d") => Unread::Unsupported,
         Some(support) if !support.available => Unread::Unsupported,
         Some(support) if support.enabled == Some(false) => Unread::Failed(
-            "SMART is switched off in the disk; `smartctl -s on` switches it on".to_owned(),
+            "SMART is switched off in the disk; `sudo smartctl -s on DISK` switches it on"
+                .to_owned(),
         ),
         _ => {
             let is_error = |line: &&str| {

@@ -129,9 +129,8 @@ fn earlier(root: &Root, path: &Path) -> Result<Vec<Disk>, Failure> {
 
 fn scan(tools: &dyn Tools) -> Result<Scan, String> {
     let output = tools.smartctl(&["--json=c", "--scan"])?;
-    parse::scan(&output).map_err(|unread| {
-        format!("`smartctl --scan --json` needs smartmontools 7.0 or newer: {unread}")
-    })
+    parse::scan(&output)
+        .map_err(|unread| format!("the scan for disks needs smartmontools 7.0 or newer: {unread}"))
 }
 
 /// Leaves in `earlier` the disks that are gone.
