@@ -4,6 +4,7 @@
 #![expect(clippy::print_stdout, reason = "a person reads the messages")]
 
 mod passing;
+mod procedures;
 mod random;
 mod reboot;
 mod root_pools;
@@ -35,18 +36,19 @@ struct Told {
 }
 
 impl Told {
-    /// The command that replaces the disk, with the disk `new` for NEW.
+    /// The command that replaces the disk as root, with the disk `new` for NEW.
     fn command(&self, new: usize) -> Result<String> {
         let command = self
             .action
             .split('`')
+            .filter_map(|part| part.strip_prefix("sudo "))
             .find(|part| part.starts_with("zpool replace"));
         Ok(command
             .with_context(|| format!("no command: {self:?}"))?
             .replace("NEW", &wwn(new)))
     }
 
-    /// All commands before the first "If", with the pauses of a person who types them.
+    /// All commands before the first "If" as root, with the pauses of a person who types them.
     fn commands(&self, new: usize) -> String {
         let commands = self
             .action
@@ -59,6 +61,7 @@ impl Told {
         commands
             .collect::<Vec<_>>()
             .join("; udevadm settle; ")
+            .replace("sudo ", "")
             .replace("NEW", &wwn(new))
     }
 }

@@ -187,7 +187,7 @@ fn round(
     let free: Vec<_> = (0..DISKS).filter(|disk| !used.contains(disk)).collect();
     let new = pick(dice, &free).context("no disk is free")?;
     let mut command = told.command(new)?;
-    // As docs/zfs/disks.md says.
+    // As docs/procedures/zfs.md says.
     if new == WITH_4_KIB_SECTORS && guest.shell("zfs version")?.starts_with("zfs-2.1.") {
         command = command.replace("zpool replace", "zpool replace -o ashift=9");
     }

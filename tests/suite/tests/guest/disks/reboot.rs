@@ -60,8 +60,7 @@ fn is_found_again(guest: &Guest, watch: &Watch, pool: &str) -> Result<()> {
     let told = watch.told(guest, pool, EXHAUSTED)?;
     ensure!(told.summary.ends_with("has a new name"), "{told:?}");
     // OpenZFS 2.1 has no properties of vdevs, and the runbook has another way for it.
-    let is_old =
-        told.action.contains("zpool set") && steps(guest, "zfs version")?.starts_with("zfs-2.1.");
+    let is_old = steps(guest, "zfs version")?.starts_with("zfs-2.1.");
     let line = if is_old {
         format!("zpool export {pool}; zpool import -d /dev/disk/by-id {pool}")
     } else {
