@@ -36,6 +36,7 @@ const NAMES: &[(&str, &str)] = &[
     ("DATASET", "tank"),
     ("UNIT", "dbus"),
     ("PEER", "10.0.2.2"),
+    ("$key", "/tmp/key"),
 ];
 /// Printed after the output of each command.
 const END: char = '\u{1e}';
@@ -78,10 +79,16 @@ fn commands_of_the_documents_are_accepted() -> Result<()> {
 }
 
 fn can_run(line: &commands::Line) -> bool {
-    let is_there = |words: &Vec<String>| PROGRAMS.split_whitespace().any(|name| name == words[0]);
+    let is_known = |program: &str| PROGRAMS.split_whitespace().any(|name| name == program);
+    let is_there = |words: &Vec<String>| is_known(&words[0]);
     let is_fatal = |words: &Vec<String>| FATAL.iter().any(|fatal| words.iter().take(2).eq(fatal));
     let programs = line.programs();
-    !programs.is_empty() && programs.iter().all(is_there) && !programs.iter().any(is_fatal)
+    // A substitution runs a program too.
+    let mut inner = line.text.split("$(").skip(1);
+    !programs.is_empty()
+        && programs.iter().all(is_there)
+        && inner.all(|rest| rest.split([' ', ')']).next().is_some_and(is_known))
+        && !programs.iter().any(is_fatal)
 }
 
 /// The command with names that exist in the guest.
@@ -94,8 +101,14 @@ fn named(text: String) -> String {
 /// A line of shell that runs the command and prints [`END`]. Some commands never end, and some fail
 /// here: there is no such disk.
 fn guarded(text: &str) -> String {
+    // The later commands need the pool.
+    let import = if text.contains("zpool export") {
+        "zpool import tank 2>/dev/null; "
+    } else {
+        ""
+    };
     format!(
-        "timeout 10 bash -c '{}' </dev/null 2>&1; printf '\\036'\n",
+        "timeout 10 bash -c '{}' </dev/null 2>&1; {import}printf '\\036'\n",
         text.replace('\'', r"'\''")
     )
 }
