@@ -58,6 +58,8 @@ fn a_file_that_has_had_no_copy_for_a_week_fails() -> Result<()> {
     let cut = format!("{IMAGE}; ((day != 2)) || truncate -s 4 state.missing");
     // Up to 0.5.0 the state was only this number.
     let earlier = format!("{IMAGE}; ((day)) || echo 17 >state");
+    // A file changes once, and the job's new exclude leaves its old copy there.
+    let outdated = "((day)) || { cp photos/1.jpg copy/vault; write vault; }";
     for tools in tools()? {
         for (job, life, every, name, day) in [
             ("--max-size 1M", VIDEO, 1, "film.mov", 7),
@@ -67,6 +69,7 @@ fn a_file_that_has_had_no_copy_for_a_week_fails() -> Result<()> {
             ("--exclude '*.img'", ODD, 1, "\na|b\\#012", 7),
             ("--exclude '*.img'", &cut, 1, "disk.img", 9),
             ("--exclude '*.img'", &earlier, 1, "disk.img", 7),
+            ("--exclude vault", outdated, 1, "vault", 7),
             ("--exclude '*.sql'", DUMPS, 1, "dump-7.sql", 7),
         ] {
             let said = live(tools.path(), job, life, every)?;
