@@ -49,7 +49,6 @@ fn the_manual_and_the_removal_name_the_jobs_that_need_the_package() -> Result<()
     let host = host_with_package(&switch)?;
     let remove = documented("docs/install.md", "apt remove")?;
     let remove = remove.replace("apt remove", "apt remove 2>&1 --yes");
-    let remove = remove.replace(" gjallarhorn-router", "");
     let said = host.shell(&remove)?;
     ensure!(!said.contains("a job that"), "there is no job: {said}");
 
