@@ -143,4 +143,4 @@ echo "$claims" | while read -r pod volume claim; do
   echo "Restored $claim: kubectl -n $copy exec $pod -c files -- ls -la /claims/$claim"
 done
 kubectl -n "$copy" get persistentvolumeclaims --selector velero.io/restore-name \
-  -o 'jsonpath={range .items[?(@.spec.selector)]}NOT restored {.metadata.name}: the Backup has no files of this claim.{"\n"}{end}'
+  -o 'jsonpath={range .items[?(@.spec.selector)]}NOT restored {.metadata.name}: the Backup has no files of this claim. Did a pod use it then?{"\n"}{end}'

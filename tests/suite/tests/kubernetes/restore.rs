@@ -121,6 +121,11 @@ fn blocks(page: &str, heading: &str) -> Result<Vec<String>> {
     Ok(filled.collect())
 }
 
+/// Whether a listing of `photos` or `notes` has the checksum of a file.
+fn has_files(listing: &str) -> bool {
+    listing.contains("  /data/")
+}
+
 #[test]
 #[ignore = "needs root, a Kubernetes node, Flux, Velero and Sealed Secrets"]
 fn a_trial_brings_the_files_and_leaves_the_original_alone() -> Result<()> {
@@ -171,29 +176,32 @@ fn a_pruned_namespace_and_a_deleted_claim_come_back() -> Result<()> {
            kubectl wait --for delete namespace/media --timeout 5m
            git revert --no-edit HEAD && push && await_apps"#,
     )?;
-    assert!(!home.shell("photos; notes")?.contains("/data/"));
+    assert!(!has_files(&home.shell("photos; notes")?));
     home.restore_the_namespace()?;
     assert_eq!(home.shell("photos; notes")?, before);
     assert_eq!(home.shell("in_notes 'cat /share/film'")?.trim(), "film");
 
-    // Helm makes the claims again, empty. The other app has written since the Backup.
+    // Helm makes the claims and the password again. Both apps have written since the Backup.
     let photos = home.shell("photos")?;
     let notes = home.shell("in_notes 'echo tea >/data/text/shopping'; notes; uids | grep notes")?;
     home.shell(
-        "kubectl -n media delete deployment/photos pvc/library pvc/config
+        "kubectl -n media delete deployment/photos pvc/library pvc/config secret/database
          flux -n media reconcile helmrelease photos --force && await_apps",
     )?;
-    assert!(!home.shell("photos")?.contains("/data/"));
-    let app = blocks(PAGE, "### The claims of one app")?.join("\n");
-    // They replace the three blocks of steps 3 and 4.
-    let mut steps = blocks(PAGE, NAMESPACE)?;
-    steps.splice(2..5, [app]);
-    let steps = steps.join("\n");
-    home.shell(&format!(
-        "flux -n media suspend helmrelease photos
-         {steps}
-         flux -n media resume helmrelease photos && await_apps"
-    ))?;
+    assert!(!has_files(&home.shell("photos")?));
+    home.shell("in_photos 'echo se >/data/config/language'")?;
+    let said = home.shell(&blocks(PAGE, TRIAL)?[0])?;
+    let mut words = said.split(' ');
+    let pod = words.find(|word| word.starts_with("photos-"));
+    let steps = blocks(PAGE, "### One claim")?.join("\n");
+    let steps = steps.replace("POD", pod.context("no pod of the copy")?);
+    for claim in ["library", "config"] {
+        let said = home.shell(&(steps.replace("CLAIM", claim) + "\nawait_apps"))?;
+        let sums = Vec::from_iter(said.lines().filter(|line| line.ends_with("  -")));
+        assert!(sums.len() == 2 && sums[0] == sums[1], "{said}");
+    }
+    let kept = home.shell("in_photos 'cat /data/config/before-*/language'")?;
+    assert_eq!(kept.trim(), "se");
     home.follows_git("right")?;
     assert_eq!(home.shell("photos")?, photos);
     assert_eq!(home.shell("notes; uids | grep notes")?, notes);
@@ -240,7 +248,7 @@ fn a_new_cluster_gets_its_secrets_and_files_back() -> Result<()> {
     ))?;
     let jobs = "kubectl -n velero get cronjobs -o 'jsonpath={.items[*].spec.suspend}'";
     assert_eq!(new.shell(jobs)?.trim(), "true true true");
-    assert!(!new.shell("photos; notes")?.contains("/data/"));
+    assert!(!has_files(&new.shell("photos; notes")?));
     new.shell(&format!(
         "{bucket}\n{read_bucket}\nawait velero backup get monday"
     ))?;

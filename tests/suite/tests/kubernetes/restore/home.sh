@@ -101,8 +101,10 @@ await_apps() {
 in_photos() { kubectl -n media exec deployment/photos -c photos -- sh -c "$1"; } # COMMANDS
 in_notes() { kubectl -n media exec notes-0 -c notes -- sh -c "$1"; }             # COMMANDS
 
-# The checksum, owner and mode of each file in the claims of an app, and its passwords. Velero leaves a note in each.
-listing='find /data -name .velero -prune -o -type f -exec sha256sum {} \; -exec stat -c "%u %a %n" {} \; | sort; env | grep -e ^password= -e ^login= | sort'
+# The checksum, owner and mode of each file in the claims of an app, and its passwords. Velero's notes and the files that
+# were moved aside are left out.
+listing='find /data \( -name .velero -o -name "before-*" \) -prune -o -type f -exec sha256sum {} \; -exec stat -c "%u %a %n" {} \; | sort; stat -c "%u %a %n" /data/*/.
+  env | grep -e ^password= -e ^login= | sort'
 photos() { in_photos "$listing"; }
 notes() { in_notes "$listing"; }
 
