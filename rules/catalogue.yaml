@@ -722,9 +722,9 @@ alerts:
       annotations:
         action: |-
           {{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
-          On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo /snap/bin/microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+          On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}renew it as the runbook says, one node at a time.
           {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
-          {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
+          {{- else }}renew it as the runbook says. The usual command of MicroK8s is not enough for this file.{{ end }}
         condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>
         subjects: '{{ range $i, $node := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" }}{{ if $i }} {{ end }}{{ .Labels.instance }}{{ end }}'
         summary: |-

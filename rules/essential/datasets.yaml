@@ -327,10 +327,10 @@ groups:
       severity: warning
     annotations:
       action: |-
-        See what takes up the space: `zfs list -o space,quota,refquota -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`. {{ if $labels.persistentvolumeclaim -}}
-        Raise `spec.resources.requests.storage` of the volume: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.
+        See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`. {{ if $labels.persistentvolumeclaim -}}
+        Make the claim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} larger, in Git if it comes from there. The runbook has the steps.
         {{- else -}}
-        Delete something, or raise the limit: `zfs set {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}}
+        Delete something, or raise the limit: `sudo zfs set {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}}
         =SIZE {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`.{{ end }}
       condition: 100 * zfs_dataset_quota_used_ratio >= 90
       description: |-
@@ -354,8 +354,8 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Load the key: `zfs load-key {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-        {{ reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root }}{{ else }}DATASET{{ end }}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+        Load the key: `sudo zfs load-key {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
+        {{ reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root }}{{ else }}DATASET{{ end }}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
       condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected
       description: Encrypted data on {{ $labels.pool }} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -376,7 +376,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: See whether programs have written into the empty folder. Then run `zfs mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them.
+      action: 'See whether programs have written into the empty folder: a mount would hide that. Then mount the datasets as the runbook says.'
       condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected
       description: Data on {{ $labels.pool }} was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetUnmounted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -397,7 +397,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} && zpool import -l {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+      action: If it was imported so to rescue data, copy the data first. Otherwise export it and import it again, as the runbook says.
       condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected
       description: '{{ $labels.pool }} can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolReadOnly",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -413,7 +413,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Stop what writes too much, or order disks.'
+      action: 'See what takes up the space: `sudo zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Stop what writes too much, or order disks.'
       condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
       description: |-
         {{ $labels.pool }} has been growing for days, and every write fails when it is full.

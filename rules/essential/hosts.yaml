@@ -416,7 +416,7 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
-        {{- if match "^(/|/var|/var/log)?$" $labels.alert_subject }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
+        {{- if match "^(/|/var|/var/log)?$" $labels.alert_subject }} The runbook says what is safe to delete.{{ end }}
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -439,7 +439,7 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
-        {{- if match "^/boot" $labels.alert_subject }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
+        {{- if match "^/boot" $labels.alert_subject }} Delete no kernel by hand: the runbook has the steps.{{ end }}
       condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 5)
       description: Programs fail when they write to a full disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

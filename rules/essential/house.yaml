@@ -455,7 +455,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
+      action: 'Load the driver for the memory controller: `sudo modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
       condition: house_ecc_reported == 0
       description: The memory has ECC, which corrects errors. Without the driver the kernel reports no error, corrected or not.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -471,7 +471,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: 'Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty: `systemctl poweroff`.'
+      action: Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty. The runbook has the steps.
       condition: house_ups_status{status="OB"} == 1
       description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -490,7 +490,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: 'Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.'
+      action: Shut down every server that the UPS supplies, those with disks first. The runbook has the command.
       condition: house_ups_status{status="LB"} == 1
       description: There is no mains power, and the battery lasts only for a few minutes.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -506,7 +506,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Order the battery for this model; most can be replaced while the UPS runs. Then start a test: `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.'
+      action: Order the battery for this model; most can be replaced while the UPS runs. Then test the new one, as the runbook says.
       condition: house_ups_status{status="RB"} == 1
       description: The UPS has tested its battery and asks for a new one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -602,7 +602,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.'
+      action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `sudo certbot renew`.'
       condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
       description: Certificates are renewed weeks before their end. This one was not.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

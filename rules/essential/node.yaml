@@ -253,7 +253,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'After `swapoff`, swap is back at the next boot. Get the commands that turn it off for good: `gjallarhorn-exporter explain node`.'
+      action: 'See what turns it on at each boot: `gjallarhorn-exporter explain node`. The runbook has the commands that turn it off for good.'
       condition: node_conformity_ok{check="swap_off"} == 0
       description: 'Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does not refuse to run with swap.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -277,7 +277,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one: `sudo hostnamectl set-hostname NAME`.'
+      action: 'See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one. The runbook has the steps.'
       condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0
       description: Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -283,7 +283,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Shut the board down. Then give it a short, thick cable and its official power supply.
+      action: Give it a short, thick cable and its official power supply. Shut down one board at a time for that, and on a node first ask `gjallarhorn-exporter safe-to-stop NODE`.
       condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m]) > 0 or rpi_throttle_active{condition="under_voltage"} == 1
       description: The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets the board.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltage",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

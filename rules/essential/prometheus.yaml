@@ -246,7 +246,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus -n 100`.'
+      action: 'Check the disk: `df -h`. The reason is in the log: `sudo journalctl -u prometheus -n 100`.'
       condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
       description: Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert can fire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PrometheusNotStoring",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -262,7 +262,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens: `gjallarhorn-router check`.'
+      action: 'Read the reason: `sudo journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens: `sudo gjallarhorn-router check`.'
       condition: increase(alertmanager_notifications_failed_total[10m]) > 0
       description: Alertmanager has failed to deliver by {{ $labels.integration }} for 15 min. It keeps trying.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AlertmanagerNotSending",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

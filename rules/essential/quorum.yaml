@@ -571,7 +571,7 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}Let the node join, if it should be a member.{{ else -}}
-        To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes objects.
+        If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.
         {{- end }} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
       condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1
       description: Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
@@ -593,7 +593,7 @@ groups:
       action: |-
         {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
         A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
-        {{- else }}Start the nodes that are down, one by one.{{ end }} Do not {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}remove members, reset the cluster or delete etcd's data.{{ else }}run `microk8s leave`, `remove-node` or `reset`.{{ end }}
+        {{- else }}Start the nodes that are down, one by one.{{ end }} Do not {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}remove members, reset the cluster or delete etcd's data.{{ else }}let a node leave, and do not remove or reset one.{{ end }}
       condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
       description: Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -625,8 +625,8 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ if eq $labels.alarm "NOSPACE" }}Run `etcdctl compact` and `etcdctl defrag` as the runbook says
-        {{- else }}Stop and replace the member as the runbook says{{ end }}, then `etcdctl alarm disarm`.
+        {{ if eq $labels.alarm "NOSPACE" }}Compact and defragment the database
+        {{- else }}Stop and replace the member{{ end }}, then disarm the alarm. The runbook has the steps.
       condition: max by (cluster, alarm) (quorum_alarm) == 1
       description: etcd has raised the alarm {{ $labels.alarm }}. Running pods keep running, but nothing can be started, moved or changed.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -755,7 +755,9 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook. If the node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ else }}{{ $labels.node }}{{ end }} --force`{{ end }}.'
+      action: |-
+        On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.
+        {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address }}.{{ end }}{{ end }}
       condition: max by (node) (quorum_peer_up) == 0
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -782,9 +784,9 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
-        On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo /snap/bin/microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+        On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}renew it as the runbook says, one node at a time.
         {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
-        {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
+        {{- else }}renew it as the runbook says. The usual command of MicroK8s is not enough for this file.{{ end }}
       condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30
       description: |-
         {{ if eq $labels.file "cluster.crt" }}All members have this certificate, so they all reject each other from the same minute on.
@@ -832,7 +834,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-        On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.
+        On {{ (first .).Labels.node }}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.
         {{- else }}{{ $writable := query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) }}{{ if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)) -}}
         On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
         {{- else if $writable -}}

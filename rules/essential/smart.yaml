@@ -407,7 +407,7 @@ groups:
       action: |-
         Check that there is a good backup of the disk ({{ $labels.name }}). Then {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
-        {{ (first .).Labels.steps }}{{ else }}run `{{ (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
+        {{ (first .).Labels.steps }}{{ else }}run `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
         {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}
         have the RAID controller rebuild it on{{ else }}copy what is on it to{{ end }} a new disk{{ end }}.
       condition: smart_disk_failing == 1
@@ -453,7 +453,7 @@ groups:
       action: |-
         Check the backup, then test the disk ({{ $labels.name }}) overnight: `sudo smartctl -t long {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}`. If the test fails or the count grows, {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
-        {{ (first .).Labels.steps }}{{ else }}run `{{ (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
+        {{ (first .).Labels.steps }}{{ else }}run `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
         {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}
         have the RAID controller rebuild it on{{ else }}copy what is on it to{{ end }} a new disk{{ end }}.
       condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
@@ -517,7 +517,7 @@ groups:
       action: |-
         Plan to replace the disk ({{ $labels.name }}). Within the next weeks, {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
-        {{ (first .).Labels.steps }}{{ else }}run `{{ (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
+        {{ (first .).Labels.steps }}{{ else }}run `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
         {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}
         have the RAID controller rebuild it on{{ else }}copy what is on it to{{ end }} a new disk{{ end }}.
       condition: 100 * smart_disk_wear_ratio >= 90

@@ -594,15 +594,15 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ if $value }}Run `modprobe zfs`. If it fails, install the module as the runbook says. Then reboot, which imports the pools.
-        {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run `modprobe zfs` there.{{ end }}
+        {{ if $value }}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.
+        {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{ end }}
       condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
       description: This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: missing ZFS alert cleared'
       runbook_url: /runbooks/RoleMissing
       summary: |-
-        {{ stripPort $labels.instance }}: {{ if $value }}ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
+        {{ stripPort $labels.instance }}: {{ if $value }}ZFS is not loaded any more, all its pools are unavailable. Run sudo modprobe zfs
         {{- else }}answers without ZFS, its pools are not monitored. Is another machine at its address?{{ end }}
 
   # RoleMissing, from rules/source/essential/watching.yaml
@@ -701,7 +701,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check for a kernel crash: `sudo dmesg -T | grep -iE ''oops|BUG|killed''`. If there is none: `systemctl restart gjallarhorn-exporter`.'
+      action: 'Check for a kernel crash: `sudo dmesg -T | grep -iE ''oops|BUG|killed''`. If there is none, restart the exporter as the runbook says.'
       condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1
       description: 'The child process that makes the kernel calls is gone. The exporter does not start a new one: after a kernel crash it would hang.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -751,13 +751,13 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`.
+      action: Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
       condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
       description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared'
       runbook_url: /runbooks/RulesFailing
-      summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be missing. Run journalctl -u prometheus'
+      summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be missing. Read the log of Prometheus'
 
   # Watchdog, from rules/source/essential/watching.yaml
   - alert: Watchdog
@@ -1077,7 +1077,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`.'
+      action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then `sudo journalctl -u gjallarhorn-router -n 50`.'
       condition: up{job=~".*gjallarhorn-router.*"} == 0
       description: While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct its scrape job.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -1109,13 +1109,13 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`.'
+      action: 'See the reason: `sudo gjallarhorn-router explain`, or `sudo journalctl -u gjallarhorn-router -n 50`.'
       condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > 120
       description: The router cannot deliver to {{ $labels.target }} at the moment. It keeps retrying and marks the message as late.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterOldestUndelivered",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ $labels.target }}, late messages alert cleared'
       runbook_url: /runbooks/RouterOldestUndelivered
-      summary: '{{ stripPort $labels.instance }}: a message to {{ $labels.target }} has been waiting for {{ humanizeDuration $value }}. Run gjallarhorn-router explain'
+      summary: '{{ stripPort $labels.instance }}: a message to {{ $labels.target }} has been waiting for {{ humanizeDuration $value }}. Run sudo gjallarhorn-router explain'
 
   # RouterTargetDown, from rules/source/essential/watching.yaml
   - alert: RouterTargetDown
@@ -1125,7 +1125,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See the reason: `journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it: `gjallarhorn-router send-test`.'
+      action: 'See the reason: `sudo journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it: `sudo gjallarhorn-router send-test`.'
       condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
       description: '{{ $labels.target }} rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is wrong. No alert gets there until this is fixed.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -1157,10 +1157,10 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read the messages and the reason: `gjallarhorn-router explain`.'
+      action: 'Read the messages and the reason: `sudo gjallarhorn-router explain`.'
       condition: max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
       description: The target rejected the message for good, or could not be reached for a whole day. Nobody was notified.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDeadLetters",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: undelivered messages alert cleared'
       runbook_url: /runbooks/RouterDeadLetters
-      summary: '{{ stripPort $labels.instance }}: {{ $value }} {{ if eq $value 1.0 }}message{{ else }}messages{{ end }} could not be delivered, the router gave up. Run gjallarhorn-router explain'
+      summary: '{{ stripPort $labels.instance }}: {{ $value }} {{ if eq $value 1.0 }}message{{ else }}messages{{ end }} could not be delivered, the router gave up. Run sudo gjallarhorn-router explain'

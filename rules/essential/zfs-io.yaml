@@ -233,7 +233,7 @@ groups:
         Check the cable of the disk ({{ $labels.name }}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it
         {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
         : {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
-        {{ (first .).Labels.steps }}{{ else }}`{{ .Labels.replace }}`{{ end }}{{ end }}.
+        {{ (first .).Labels.steps }}{{ else }}`sudo {{ .Labels.replace }}`{{ end }}{{ end }}.
       condition: zfs_vdev_slowdown_ratio >= 3
       description: This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskLagging",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -474,7 +474,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See why the new pod does not start: `kubectl -n {{ $labels.namespace }} get pods`. To go back: `kubectl -n {{ $labels.namespace }} rollout undo deployment {{ $labels.app }}`, or revert the change in Git.'
+      action: 'See why the new pod does not start: `kubectl -n {{ $labels.namespace }} get pods`. Then fix it, or go back to the old version as the runbook says.'
       condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"} == 1, "app", "$1", "deployment", "(.+)"))
       description: Nobody notices yet. If the old pod stops, for example at a reboot, the app is down.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppUpdateFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -508,7 +508,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Delete something in the app, or raise `spec.resources.requests.storage`: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.'
+      action: Delete something in the app, or enlarge the claim as the runbook says.
       condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5
       description: A database on a full volume stops, and may not start again before there is space.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

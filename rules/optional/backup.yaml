@@ -364,7 +364,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.'
+      action: 'Look whether it still reads or writes: `systemctl status UNIT`, `sudo iotop -o`. If it does not, stop it and start it again.'
       condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time()
       description: The next backup cannot start, or runs beside this one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -385,7 +385,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the backup with the wrong time.
+      action: Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the backup with the wrong time, as the runbook says.
       condition: backup_in_future_timestamp_seconds - time() > 0
       description: It does not count before its time has come, so the backup may be reported as overdue.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -407,9 +407,9 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy.
+        Start the replication again. If it refuses to resume, the runbook has the steps.
         {{- else -}}
-        `restic unlock` removes the locks of programs that do not run any more, and no others.{{ end }}
+        Check that no job still runs, then remove the stale locks. The runbook has the command.{{ end }}
       condition: backup_stale_locks > 0
       description: A run was interrupted and did not clean up.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -419,7 +419,7 @@ groups:
         {{ $labels.target }}: {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         {{ $value }} interrupted zfs receive, the next replication may fail. Resume or abort it
         {{- else -}}
-        {{ $value }} stale {{ if eq $value 1.0 }}lock stops{{ else }}locks stop{{ end }} the next backup or its clean-up. Run restic unlock{{ end }}
+        {{ $value }} stale {{ if eq $value 1.0 }}lock stops{{ else }}locks stop{{ end }} the next backup or its clean-up. Unlock the repository{{ end }}
 
   # BackupSpaceLow, from rules/source/optional/backup.yaml
   - alert: BackupSpaceLow
@@ -429,7 +429,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: See what uses the space, then delete old backups with the tool that made them, or add a disk.
+      action: See what uses the space, then add a disk, or delete old backups as the runbook says.
       condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
       description: The backups stop when the disk is full.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -445,7 +445,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Start the verification by hand: `gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
+      action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
       condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
       description: Damaged backups look good until somebody reads them.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

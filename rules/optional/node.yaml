@@ -262,7 +262,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On all but one: `rm /etc/machine-id /var/lib/dbus/machine-id`, then `systemd-machine-id-setup` and reboot.'
+      action: Give all but one a new machine-id, one host at a time. The runbook has the steps.
       condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1
       description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -280,7 +280,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: '{{ if eq $labels.check "cgroup_memory" }}Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.{{ else }}Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of 4 KiB. Then reboot.{{ end }}'
+      action: '{{ if eq $labels.check "cgroup_memory" }}Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot as the runbook says.{{ else }}Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of 4 KiB. Then reboot as the runbook says.{{ end }}'
       condition: node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0
       description: The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotConform",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -469,7 +469,7 @@ groups:
       alert_id: ''
       severity: info
     annotations:
-      action: Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot.
+      action: Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot as the runbook says.
       condition: rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
       description: The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSoftTempLimit",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -501,7 +501,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Push the plug in until it clicks, then reboot: the fan is only detected at boot.'
+      action: 'Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.'
       condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
       description: This board had a fan within the last day and has now booted without it.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -539,13 +539,13 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}stop etcd{{ else }}`microk8s leave`{{ end }}.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}stop etcd{{ else }}let it leave the cluster as the runbook says{{ end }}.'
       condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 1
       description: The node is running, but the leader does not list it as a member.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared'
       runbook_url: /runbooks/RemovedNodeRunning
-      summary: '{{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Run leave there'
+      summary: '{{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Let it leave'
 
   # DomainNotTolerated, from rules/source/optional/quorum.yaml
   - alert: DomainNotTolerated
@@ -587,7 +587,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.'
+      action: 'See what takes up the space: `sudo du -xh / | sort -h | tail -20`. The runbook says what is safe to delete.'
       condition: quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes
       description: dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreDiskLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -603,7 +603,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      action: 'Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
       condition: quorum_store_corrupt_files > 0
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -655,7 +655,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
+      action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
       condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
       description: Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -28,10 +28,10 @@ groups:
       severity: warning
     annotations:
       action: |-
-        See what takes up the space: `zfs list -o space,quota,refquota -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`. {{ if $labels.persistentvolumeclaim -}}
-        Raise `spec.resources.requests.storage` of the volume: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.
+        See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`. {{ if $labels.persistentvolumeclaim -}}
+        Make the claim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} larger, in Git if it comes from there. The runbook has the steps.
         {{- else -}}
-        Delete something, or raise the limit: `zfs set {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}}
+        Delete something, or raise the limit: `sudo zfs set {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}}
         =SIZE {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`.{{ end }}
       description: |-
         When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has.
@@ -54,8 +54,8 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Load the key: `zfs load-key {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-        {{ reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root }}{{ else }}DATASET{{ end }}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+        Load the key: `sudo zfs load-key {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
+        {{ reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root }}{{ else }}DATASET{{ end }}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
       description: Encrypted data on {{ $labels.pool }} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, locked dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetLocked
@@ -75,7 +75,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: See whether programs have written into the empty folder. Then run `zfs mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them.
+      action: 'See whether programs have written into the empty folder: a mount would hide that. Then mount the datasets as the runbook says.'
       description: Data on {{ $labels.pool }} was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, unmounted dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetUnmounted
@@ -95,7 +95,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} && zpool import -l {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+      action: If it was imported so to rescue data, copy the data first. Otherwise export it and import it again, as the runbook says.
       description: '{{ $labels.pool }} can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered.'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, read-only alert cleared'
       runbook_url: /runbooks/ZfsPoolReadOnly
@@ -123,7 +123,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Stop what writes too much, or order disks.'
+      action: 'See what takes up the space: `sudo zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Stop what writes too much, or order disks.'
       description: |-
         {{ $labels.pool }} has been growing for days, and every write fails when it is full.
         {{- range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool) }} {{ .Labels.dataset }} grew by {{ humanize1024 .Value }}B in four days

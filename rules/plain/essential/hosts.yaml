@@ -23,7 +23,7 @@ groups:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
-        {{- if match "^(/|/var|/var/log)?$" $labels.mountpoint }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
+        {{- if match "^(/|/var|/var/log)?$" $labels.mountpoint }} The runbook says what is safe to delete.{{ end }}
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
       over: '{{ stripPort $labels.instance }}: full disk alert cleared'
       runbook_url: /runbooks/HostDiskFull
@@ -60,7 +60,7 @@ groups:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
-        {{- if match "^/boot" $labels.mountpoint }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
+        {{- if match "^/boot" $labels.mountpoint }} Delete no kernel by hand: the runbook has the steps.{{ end }}
       description: Programs fail when they write to a full disk.
       over: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}

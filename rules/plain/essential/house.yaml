@@ -28,7 +28,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
+      action: 'Load the driver for the memory controller: `sudo modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
       description: The memory has ECC, which corrects errors. Without the driver the kernel reports no error, corrected or not.
       over: '{{ stripPort $labels.instance }}: memory driver alert cleared'
       runbook_url: /runbooks/EccNotReported
@@ -45,7 +45,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty: `systemctl poweroff`.'
+      action: Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty. The runbook has the steps.
       description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
       over: '{{ or $labels.ups "UPS" }}: power cut alert cleared'
       runbook_url: /runbooks/MainsLost
@@ -67,7 +67,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.'
+      action: Shut down every server that the UPS supplies, those with disks first. The runbook has the command.
       description: There is no mains power, and the battery lasts only for a few minutes.
       over: '{{ or $labels.ups "UPS" }}: low battery alert cleared'
       runbook_url: /runbooks/UpsBatteryLow
@@ -83,7 +83,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Order the battery for this model; most can be replaced while the UPS runs. Then start a test: `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.'
+      action: Order the battery for this model; most can be replaced while the UPS runs. Then test the new one, as the runbook says.
       description: The UPS has tested its battery and asks for a new one.
       over: '{{ or $labels.ups "UPS" }}: worn battery alert cleared'
       runbook_url: /runbooks/UpsBatteryOld
@@ -188,7 +188,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `certbot renew`.'
+      action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate -A`. Without it: `sudo certbot renew`.'
       description: Certificates are renewed weeks before their end. This one was not.
       over: '{{ $labels.target }}: certificate alert cleared'
       runbook_url: /runbooks/WebsiteCertExpiring

@@ -14,8 +14,8 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
-        On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`, `remove-node` or `reset`.
+        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: renew the certificates as the runbook says{{ else -}}
+        On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not let a node leave, and do not remove or reset one.
       description: No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
       over: '{{ $labels.cluster }}: Kubernetes down alert cleared'
       runbook_url: /runbooks/KubernetesDown
@@ -39,7 +39,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}`sudo /snap/bin/microk8s refresh-certs -e server.crt`{{ else -}}
+        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}renew the certificates as the runbook says{{ else -}}
         `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{ end }}.
       description: The API server on this node is not ready, although the host is up. Another node still has one.
       over: '{{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared'
@@ -139,7 +139,7 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node) -}}
-        Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{ $labels.node }}`.
+        Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps.
         {{- else }}Compare the two lists: `gjallarhorn-exporter explain quorum`.{{ end }}
       description: '`kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows.'
       nodes: '{{ $labels.node }}'

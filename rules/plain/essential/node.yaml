@@ -10,7 +10,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'After `swapoff`, swap is back at the next boot. Get the commands that turn it off for good: `gjallarhorn-exporter explain node`.'
+      action: 'See what turns it on at each boot: `gjallarhorn-exporter explain node`. The runbook has the commands that turn it off for good.'
       description: 'Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does not refuse to run with swap.'
       over: '{{ stripPort $labels.instance }}: swap alert cleared'
       runbook_url: /runbooks/NodeSwapOn
@@ -31,7 +31,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one: `sudo hostnamectl set-hostname NAME`.'
+      action: 'See the names: `gjallarhorn-exporter explain node`. Give the host the name of its node, not a new one. The runbook has the steps.'
       description: Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
       over: '{{ stripPort $labels.instance }}: hostname alert cleared'
       runbook_url: /runbooks/NodeHostnameMismatch

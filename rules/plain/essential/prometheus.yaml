@@ -25,7 +25,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus -n 100`.'
+      action: 'Check the disk: `df -h`. The reason is in the log: `sudo journalctl -u prometheus -n 100`.'
       description: Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert can fire.
       over: '{{ stripPort $labels.instance }}: Prometheus storage alert cleared'
       runbook_url: /runbooks/PrometheusNotStoring
@@ -41,7 +41,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens: `gjallarhorn-router check`.'
+      action: 'Read the reason: `sudo journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens: `sudo gjallarhorn-router check`.'
       description: Alertmanager has failed to deliver by {{ $labels.integration }} for 15 min. It keeps trying.
       over: '{{ stripPort $labels.instance }}: Alertmanager {{ $labels.integration }}, failed messages alert cleared'
       runbook_url: /runbooks/AlertmanagerNotSending

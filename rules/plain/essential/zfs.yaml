@@ -9,7 +9,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'Reconnect the disks (cable, power, enclosure), then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Do not reboot before that: unsaved writes are still in memory.'
+      action: 'Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Do not reboot before that: unsaved writes are still in memory.'
       description: |-
         Too many disks of {{ $labels.pool }} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.
         {{- "" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -47,7 +47,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
       description: |-
         {{ $labels.pool }} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.
         {{- "" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -80,11 +80,11 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'See which pools can be imported: `zpool import`. Then run `zpool import {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: 'See which pools can be imported: `sudo zpool import`. Import it as the runbook says: a replica must not be mounted over its original.'
       description: '{{ $labels.pool }} was here before the last boot, or is named in the exporter''s configuration, and is not imported now.'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, missing pool alert cleared'
       runbook_url: /runbooks/ZfsPoolMissing
-      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported, its data is unavailable. Run zpool import {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}'
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported, its data is unavailable. Import it'
 
   # ZfsPoolRemoved, from rules/source/essential/zfs.yaml
   - alert: ZfsPoolRemoved
@@ -92,7 +92,7 @@ groups:
     labels:
       severity: info
     annotations:
-      action: 'If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.'
+      action: If it was a mistake, write nothing to its disks, and import it as the runbook says. That also works for a destroyed pool.
       description: '{{ $labels.pool }} was in use and is not any more. It is no longer watched, and not missed after a reboot.'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool alert cleared'
       runbook_url: /runbooks/ZfsPoolRemoved
@@ -117,12 +117,12 @@ groups:
         {{ range $first -}}
         {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
         {{ if $next }}{{ (first $next).Labels.action }}
-        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
-        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear {{ $pool }}`. A new disk cannot be filled without it.
-        {{- else if eq $step "online" }}Run `zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
-        {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose: `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
+        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{ $pool }}`.
+        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `sudo zpool clear {{ $pool }}`. A new disk cannot be filled without it.
+        {{- else if eq $step "online" }}Run `sudo zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk.
+        {{- else }}Replace the disk ({{ $name }}): `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
         {{- end }}
-        {{- else }}See which disk failed and why: `zpool status {{ $pool }}`. Replace it: `zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
+        {{- else }}See which disk failed and why: `sudo zpool status {{ $pool }}`. Replace it: `sudo zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
         {{- end }}
       description: |-
         {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -151,7 +151,7 @@ groups:
         {{- else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)) }}Resilvering
         {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
         {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
-        {{- else }}See zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
+        {{- else }}See sudo zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
 
   # ZfsPoolDegraded, from rules/source/essential/zfs.yaml
   - alert: ZfsPoolDegraded
@@ -175,12 +175,12 @@ groups:
         {{ range $first -}}
         {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
         {{ if $next }}{{ (first $next).Labels.action }}
-        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
-        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear {{ $pool }}`. A new disk cannot be filled without it.
-        {{- else if eq $step "online" }}Run `zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
-        {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose: `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
+        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{ $pool }}`.
+        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `sudo zpool clear {{ $pool }}`. A new disk cannot be filled without it.
+        {{- else if eq $step "online" }}Run `sudo zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk.
+        {{- else }}Replace the disk ({{ $name }}): `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
         {{- end }}
-        {{- else }}See which disk failed and why: `zpool status {{ $pool }}`. Replace it: `zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
+        {{- else }}See which disk failed and why: `sudo zpool status {{ $pool }}`. Replace it: `sudo zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
         {{- end }}
       description: |-
         {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -222,7 +222,7 @@ groups:
         {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
         {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
         {{- else if $spare }}A spare has taken over
-        {{- else }}See zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
+        {{- else }}See sudo zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
 
   # ZfsDataErrors, from rules/source/essential/zfs.yaml
   - alert: ZfsDataErrors
@@ -233,7 +233,7 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{ end -}}
-        List the files as root: `zpool status -v {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Restore each from a backup or a snapshot, then run `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+        List the files: `sudo zpool status -v {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
       description: ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data is fine.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files alert cleared'
       runbook_url: /runbooks/ZfsDataErrors
@@ -250,7 +250,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: 'Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}` and `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
       description: Disks seldom fail together. A new disk would get the same errors, and its resilver can damage data.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, errors on most disks alert cleared'
       runbook_url: /runbooks/ZfsErrorsOnMostDisks
@@ -278,9 +278,9 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
-        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.{{ else -}}
-        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`. If it was a cable: `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
-        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
+        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.{{ else -}}
+        Find the cause: `sudo smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`. If it was a cable: `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`sudo zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
         {{- end }}
       description: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -305,7 +305,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Look for the cause in `sudo dmesg -T`. Then `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` ends this alert, also if you pulled the disk yourself.
+      action: Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` ends this alert, also if you pulled the disk yourself.
       description: A bad cable, weak power or a dying disk will drop it again.
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), dropped disk alert cleared'
       runbook_url: /runbooks/ZfsDiskDropped
@@ -328,8 +328,8 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
-        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}` and `sudo dmesg -T | tail -50`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}, replace it before it fails: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
-        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
+        Find the cause: `sudo smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}` and `sudo dmesg -T | tail -50`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}, replace it before it fails: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`sudo zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
       description: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
@@ -362,8 +362,8 @@ groups:
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
         {{ range $info }}Check the cable of the disk ({{ .Labels.name }}). If it does not come back: {{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
-        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}.
-        {{- else }}See what is wrong with it: `zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Remove it with `zpool remove`, then add a new one.{{ end }}
+        {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}.
+        {{- else }}See what is wrong with it: `sudo zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. The runbook says how to replace it.{{ end }}
       description: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
@@ -393,7 +393,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool iostat -v {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} 5`.'
+      action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo zpool iostat -v {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} 5`.'
       description: Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver alert cleared'
       runbook_url: /runbooks/ZfsResilverStalled
@@ -425,13 +425,13 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
-        Import the pool, run `zpool scrub -w {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`, and wait 20 seconds before you export it again.
+        Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`, and wait 20 seconds before you export it.
         {{- else -}}
-        Start one: `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
+        Start one: `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
       description: A scrub reads all data and repairs silent corruption while there is still a good copy.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub alert cleared'
       runbook_url: /runbooks/ZfsScrubOverdue
-      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed for {{ $value }} days. Run zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}'
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed for {{ $value }} days. Run sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}'
 
   # ZfsPoolCapacity, from rules/source/essential/zfs.yaml
   - alert: ZfsPoolCapacity
@@ -446,10 +446,11 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $set := $labels.pool }}{{ range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
-        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
-        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
+        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`. The runbook says which must stay, and how to destroy the others{{ end }}.
       description: |-
         ZFS slows down above 90 %, and writes fail when the pool is full.
         {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
@@ -479,10 +480,11 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ $set := $labels.pool }}{{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $set = (first .).Labels.dataset }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $set := $labels.pool }}{{ range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
         {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
-        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
-        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{ $set }}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{ $set }}@%NAME`. Without the `n`, it deletes them{{ end }}.
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
+        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`. The runbook says which must stay, and how to destroy the others{{ end }}.
       description: |-
         The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
         {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}

@@ -111,7 +111,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down.'
+      action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down, as the runbook says.'
       description: ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
       over: '{{ stripPort $labels.instance }}: memory error alert cleared'
       runbook_url: /runbooks/EccUncorrected
@@ -170,7 +170,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl restart ''{{ $labels.name }}''`.'
+      action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl start ''{{ $labels.name }}''`.'
       description: systemd has given up on this unit. It does not start again by itself.
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed

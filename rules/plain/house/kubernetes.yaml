@@ -76,7 +76,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See why the new pod does not start: `kubectl -n {{ $labels.namespace }} get pods`. To go back: `kubectl -n {{ $labels.namespace }} rollout undo deployment {{ $labels.app }}`, or revert the change in Git.'
+      action: 'See why the new pod does not start: `kubectl -n {{ $labels.namespace }} get pods`. Then fix it, or go back to the old version as the runbook says.'
       description: Nobody notices yet. If the old pod stops, for example at a reboot, the app is down.
       over: '{{ $labels.namespace }}/{{ $labels.app }}: failed update alert cleared'
       runbook_url: /runbooks/AppUpdateFailed
@@ -119,7 +119,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Delete something in the app, or raise `spec.resources.requests.storage`: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`.'
+      action: Delete something in the app, or enlarge the claim as the runbook says.
       description: A database on a full volume stops, and may not start again before there is space.
       over: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: full volume alert cleared'
       runbook_url: /runbooks/VolumeFull

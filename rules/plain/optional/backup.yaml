@@ -12,7 +12,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.'
+      action: 'Look whether it still reads or writes: `systemctl status UNIT`, `sudo iotop -o`. If it does not, stop it and start it again.'
       description: The next backup cannot start, or runs beside this one.
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}long backup run alert cleared'
       runbook_url: /runbooks/BackupTakesTooLong
@@ -30,7 +30,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the backup with the wrong time.
+      action: Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the backup with the wrong time, as the runbook says.
       description: It does not count before its time has come, so the backup may be reported as overdue.
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}backup in the future alert cleared'
       runbook_url: /runbooks/BackupInFuture
@@ -49,9 +49,9 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy.
+        Start the replication again. If it refuses to resume, the runbook has the steps.
         {{- else -}}
-        `restic unlock` removes the locks of programs that do not run any more, and no others.{{ end }}
+        Check that no job still runs, then remove the stale locks. The runbook has the command.{{ end }}
       description: A run was interrupted and did not clean up.
       over: '{{ $labels.target }}: stale lock alert cleared'
       runbook_url: /runbooks/BackupStaleLock
@@ -59,7 +59,7 @@ groups:
         {{ $labels.target }}: {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         {{ $value }} interrupted zfs receive, the next replication may fail. Resume or abort it
         {{- else -}}
-        {{ $value }} stale {{ if eq $value 1.0 }}lock stops{{ else }}locks stop{{ end }} the next backup or its clean-up. Run restic unlock{{ end }}
+        {{ $value }} stale {{ if eq $value 1.0 }}lock stops{{ else }}locks stop{{ end }} the next backup or its clean-up. Unlock the repository{{ end }}
 
   # BackupSpaceLow, from rules/source/optional/backup.yaml
   - alert: BackupSpaceLow
@@ -71,7 +71,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: See what uses the space, then delete old backups with the tool that made them, or add a disk.
+      action: See what uses the space, then add a disk, or delete old backups as the runbook says.
       description: The backups stop when the disk is full.
       over: '{{ $labels.target }}: low backup space alert cleared'
       runbook_url: /runbooks/BackupSpaceLow
@@ -83,7 +83,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Start the verification by hand: `gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
+      action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
       description: Damaged backups look good until somebody reads them.
       over: '{{ $labels.target }}: overdue verification alert cleared'
       runbook_url: /runbooks/BackupVerifyOverdue

@@ -26,7 +26,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'On all but one: `rm /etc/machine-id /var/lib/dbus/machine-id`, then `systemd-machine-id-setup` and reboot.'
+      action: Give all but one a new machine-id, one host at a time. The runbook has the steps.
       description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
       over: 'machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared'
       runbook_url: /runbooks/NodeMachineIdDuplicate
@@ -41,7 +41,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: '{{ if eq $labels.check "cgroup_memory" }}Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.{{ else }}Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of 4 KiB. Then reboot.{{ end }}'
+      action: '{{ if eq $labels.check "cgroup_memory" }}Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot as the runbook says.{{ else }}Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of 4 KiB. Then reboot as the runbook says.{{ end }}'
       description: The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
       over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "_" " " $labels.check }} alert cleared'
       runbook_url: /runbooks/NodeNotConform

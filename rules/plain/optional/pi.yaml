@@ -58,7 +58,7 @@ groups:
     labels:
       severity: info
     annotations:
-      action: Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot.
+      action: Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot as the runbook says.
       description: The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink.
       over: '{{ stripPort $labels.instance }}: soft temperature limit alert cleared'
       runbook_url: /runbooks/PiSoftTempLimit
@@ -84,7 +84,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Push the plug in until it clicks, then reboot: the fan is only detected at boot.'
+      action: 'Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.'
       description: This board had a fan within the last day and has now booted without it.
       over: '{{ stripPort $labels.instance }}: missing fan alert cleared'
       runbook_url: /runbooks/PiFanGone

@@ -90,11 +90,11 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}stop etcd{{ else }}`microk8s leave`{{ end }}.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}stop etcd{{ else }}let it leave the cluster as the runbook says{{ end }}.'
       description: The node is running, but the leader does not list it as a member.
       over: '{{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared'
       runbook_url: /runbooks/RemovedNodeRunning
-      summary: '{{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Run leave there'
+      summary: '{{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Let it leave'
 
   # DomainNotTolerated, from rules/source/optional/quorum.yaml
   - alert: DomainNotTolerated
@@ -140,7 +140,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `sudo journalctl --vacuum-size=200M`.'
+      action: 'See what takes up the space: `sudo du -xh / | sort -h | tail -20`. The runbook says what is safe to delete.'
       description: dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
       over: '{{ stripPort $labels.instance }}: datastore disk space alert cleared'
       runbook_url: /runbooks/StoreDiskLow
@@ -153,7 +153,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Check the disk: `smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      action: 'Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
       over: '{{ stripPort $labels.instance }}: corrupt datastore files alert cleared'
       runbook_url: /runbooks/StoreCorrupt
@@ -196,7 +196,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
+      action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
       description: Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
       over: '{{ stripPort $labels.instance }}: async I/O limit alert cleared'
       runbook_url: /runbooks/AioExhausted

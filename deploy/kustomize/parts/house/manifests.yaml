@@ -469,8 +469,7 @@ spec:
       - alert: AppUpdateFailed
         annotations:
           action: 'See why the new pod does not start: `kubectl -n {{$labels.namespace}}
-            get pods`. To go back: `kubectl -n {{$labels.namespace}} rollout undo deployment
-            {{$labels.app}}`, or revert the change in Git.'
+            get pods`. Then fix it, or go back to the old version as the runbook says.'
           condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"}
             == 1, "app", "$1", "deployment", "(.+)"))
           description: Nobody notices yet. If the old pod stops, for example at a reboot,
@@ -514,8 +513,7 @@ spec:
           severity: warning
       - alert: VolumeFull
         annotations:
-          action: 'Delete something in the app, or raise `spec.resources.requests.storage`:
-            `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`.'
+          action: Delete something in the app, or enlarge the claim as the runbook says.
           condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
             < 5
           description: A database on a full volume stops, and may not start again before

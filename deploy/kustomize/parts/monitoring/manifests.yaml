@@ -994,7 +994,7 @@ spec:
       - alert: EccUncorrected
         annotations:
           action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`.
-            Then shut the host down.'
+            Then shut the host down, as the runbook says.'
           condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h])))
             > 0
           description: ECC memory found an error that it could not correct. What was read
@@ -1077,7 +1077,7 @@ spec:
       - alert: HostUnitFailed
         annotations:
           action: 'Read why: `sudo journalctl -u ''{{$labels.name}}'' -n 50`. Then start
-            it: `sudo systemctl restart ''{{$labels.name}}''`.'
+            it: `sudo systemctl start ''{{$labels.name}}''`.'
           condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"})
             == 1
           description: systemd has given up on this unit. It does not start again by itself.
@@ -1120,7 +1120,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} The runbook says what is safe to delete.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
           description: Databases and logs cannot write to a full disk. MicroK8s stops pods
@@ -1143,7 +1143,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
           condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100
             - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes
             / host_filesystem_size_bytes < 5)
@@ -1281,9 +1281,9 @@ spec:
           severity: warning
       - alert: EccNotReported
         annotations:
-          action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD;
-            the runbook has those for Intel. A board may have to show it first, in its firmware
-            settings.'
+          action: 'Load the driver for the memory controller: `sudo modprobe amd64_edac`
+            on AMD; the runbook has those for Intel. A board may have to show it first,
+            in its firmware settings.'
           condition: house_ecc_reported == 0
           description: The memory has ECC, which corrects errors. Without the driver the
             kernel reports no error, corrected or not.
@@ -1302,9 +1302,9 @@ spec:
           severity: warning
       - alert: MainsLost
         annotations:
-          action: 'Check whether the whole house has no power or only a fuse is out. If
-            it lasts, shut down servers with disks before the battery is empty: `systemctl
-            poweroff`.'
+          action: Check whether the whole house has no power or only a fuse is out. If it
+            lasts, shut down servers with disks before the battery is empty. The runbook
+            has the steps.
           condition: house_ups_status{status="OB"} == 1
           description: The UPS supplies its devices from the battery. When that is empty,
             they stop without a warning.
@@ -1323,8 +1323,8 @@ spec:
           severity: critical
       - alert: UpsBatteryLow
         annotations:
-          action: 'Shut down every server that the UPS supplies, those with disks first:
-            `systemctl poweroff`.'
+          action: Shut down every server that the UPS supplies, those with disks first.
+            The runbook has the command.
           condition: house_ups_status{status="LB"} == 1
           description: There is no mains power, and the battery lasts only for a few minutes.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})`
@@ -1341,8 +1341,8 @@ spec:
           severity: critical
       - alert: UpsBatteryOld
         annotations:
-          action: 'Order the battery for this model; most can be replaced while the UPS
-            runs. Then start a test: `upscmd {{or $labels.ups "UPS"}} test.battery.start`.'
+          action: Order the battery for this model; most can be replaced while the UPS runs.
+            Then test the new one, as the runbook says.
           condition: house_ups_status{status="RB"} == 1
           description: The UPS has tested its battery and asks for a new one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})`
@@ -1456,7 +1456,7 @@ spec:
       - alert: WebsiteCertExpiring
         annotations:
           action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate
-            -A`. Without it: `certbot renew`.'
+            -A`. Without it: `sudo certbot renew`.'
           condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
           description: Certificates are renewed weeks before their end. This one was not.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})`
@@ -1477,7 +1477,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: `sudo /snap/bin/microk8s refresh-certs -e server.crt`{{else}}On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not run `microk8s leave`, `remove-node` or `reset`.
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: renew the certificates as the runbook says{{else}}On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not let a node leave, and do not remove or reset one.
           condition: max(quorum_api_server_ready) == 0
           description: No API server is ready. Running pods keep running, but nothing can
             be started, moved or changed.
@@ -1499,7 +1499,7 @@ spec:
         annotations:
           action: |-
             On {{$labels.node}}: {{if
-            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}`sudo /snap/bin/microk8s refresh-certs -e server.crt`{{else}}`sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{end}}.
+            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}renew the certificates as the runbook says{{else}}`sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{end}}.
           condition: max by (node) (quorum_api_server_ready) == 0
           description: The API server on this node is not ready, although the host is up.
             Another node still has one.
@@ -1603,7 +1603,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node)}}Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{$labels.node}}`.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
+            query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node)}}Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
           condition: quorum_kubernetes_node_mismatch == 1
           description: '`kubectl get nodes` and the members of the datastore differ, so
             the cluster has fewer nodes than one of them shows.'
@@ -1647,8 +1647,8 @@ spec:
           severity: warning
       - alert: NodeSwapOn
         annotations:
-          action: 'After `swapoff`, swap is back at the next boot. Get the commands that
-            turn it off for good: `curl localhost:19134/explain/node`.'
+          action: 'See what turns it on at each boot: `curl localhost:19134/explain/node`.
+            The runbook has the commands that turn it off for good.'
           condition: node_conformity_ok{check="swap_off"} == 0
           description: 'Kubernetes does not account for swapped memory: instead of one pod
             being killed, the whole node gets slow. MicroK8s does not refuse to run with
@@ -1669,7 +1669,7 @@ spec:
       - alert: NodeHostnameMismatch
         annotations:
           action: 'See the names: `curl localhost:19134/explain/node`. Give the host the
-            name of its node, not a new one: `sudo hostnamectl set-hostname NAME`.'
+            name of its node, not a new one. The runbook has the steps.'
           condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
             == 0
           description: Kubernetes knows a node by its name. With two names it registers
@@ -1711,8 +1711,9 @@ spec:
           severity: warning
       - alert: PiUnderVoltage
         annotations:
-          action: Shut the board down. Then give it a short, thick cable and its official
-            power supply.
+          action: Give it a short, thick cable and its official power supply. Shut down
+            one board at a time for that, and on a node first ask `curl --fail-with-body
+            -G localhost:19137/v1/safe-to-stop -d node=NODE`.
           condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m])
             > 0 or rpi_throttle_active{condition="under_voltage"} == 1
           description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
@@ -1834,7 +1835,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}To let a node join: `microk8s add-node` on a member, and the printed command on the node. It loses its own Kubernetes objects.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
           condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
             > 1
           description: Exporters report different clusters under one name. Most often a
@@ -1858,7 +1859,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
+            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}let a node leave, and do not remove or reset one.{{end}}
           condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
           description: Too few voters agree, or none of them is leader. Running pods keep
             running, but nothing can be started, moved or changed.
@@ -1877,9 +1878,8 @@ spec:
           severity: critical
       - alert: EtcdAlarm
         annotations:
-          action: '{{if eq $labels.alarm "NOSPACE"}}Run `etcdctl compact` and `etcdctl defrag`
-            as the runbook says{{else}}Stop and replace the member as the runbook says{{end}},
-            then `etcdctl alarm disarm`.'
+          action: '{{if eq $labels.alarm "NOSPACE"}}Compact and defragment the database{{else}}Stop
+            and replace the member{{end}}, then disarm the alarm. The runbook has the steps.'
           condition: max by (cluster, alarm) (quorum_alarm) == 1
           description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running,
             but nothing can be started, moved or changed.
@@ -2006,7 +2006,7 @@ spec:
         annotations:
           action: |-
             On {{$labels.node}}: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, run on another one: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}`etcdctl member remove ID`{{else}}`microk8s remove-node {{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{else}}{{$labels.node}}{{end}} --force`{{end}}.
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address}}.{{end}}{{end}}
           condition: max by (node) (quorum_peer_up) == 0
           description: A member without a vote is not responding. It cannot take the place
             of a voter that fails.
@@ -2028,7 +2028,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo /snap/bin/microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
+            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}renew it as the runbook says, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. The usual command of MicroK8s is not enough for this file.{{end}}
           condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
             - time()) / 86400) < 30
           description: |-
@@ -2078,7 +2078,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
           condition: max(delta(quorum_raft_last_index[1m])) == 0
           description: |-
             The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
@@ -2154,7 +2154,7 @@ spec:
         annotations:
           action: |-
             {{if
-            $value}}Run `modprobe zfs`. If it fails, install the module as the runbook says. Then reboot, which imports the pools.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `modprobe zfs` there.{{end}}
+            $value}}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{end}}
           condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
             gjallarhorn_role_active == 0
           description: This host had ZFS before, and now its kernel module is not loaded.
@@ -2165,8 +2165,8 @@ spec:
           over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
           runbook_url: /runbooks/RoleMissing
           summary: '{{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more,
-            all its pools are unavailable. Run modprobe zfs{{else}}answers without ZFS,
-            its pools are not monitored. Is another machine at its address?{{end}}'
+            all its pools are unavailable. Run sudo modprobe zfs{{else}}answers without
+            ZFS, its pools are not monitored. Is another machine at its address?{{end}}'
         expr: |
           gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}and gjallarhorn:alert:lasted>=240
         labels:
@@ -2286,8 +2286,7 @@ spec:
       - alert: SourceLost
         annotations:
           action: 'Check for a kernel crash: `sudo dmesg -T | grep -iE ''oops|BUG|killed''`.
-            If there is none: `kubectl -n gjallarhorn delete pod -l app.kubernetes.io/component=exporter
-            --field-selector spec.nodeName={{ $labels.instance }}`.'
+            If there is none, restart the exporter as the runbook says.'
           condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
             == 1
           description: 'The child process that makes the kernel calls is gone. The exporter
@@ -2361,7 +2360,7 @@ spec:
             failing rules alert cleared'
           runbook_url: /runbooks/RulesFailing
           summary: '{{stripPort $labels.instance}}: rules in {{reReplaceAll "^.*;" "" $labels.rule_group}}
-            fail, alerts may be missing. Run the runbook''s command'
+            fail, alerts may be missing. Read the log of Prometheus'
         expr: |
           gjallarhorn:alert:value{alertname="RulesFailing"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -3554,8 +3553,8 @@ spec:
       - alert: ZfsQuotaNearlyFull
         annotations:
           action: |-
-            See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if
-            $labels.persistentvolumeclaim}}Raise `spec.resources.requests.storage` of the volume: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
+            See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if
+            $labels.persistentvolumeclaim}}Make the claim {{$labels.namespace}}/{{$labels.persistentvolumeclaim}} larger, in Git if it comes from there. The runbook has the steps.{{else}}Delete something, or raise the limit: `sudo zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
           condition: 100 * zfs_dataset_quota_used_ratio >= 90
           description: |-
             When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.{{range
@@ -3579,8 +3578,8 @@ spec:
       - alert: ZfsDatasetLocked
         annotations:
           action: |-
-            Load the key: `zfs load-key {{with
-            query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{reReplaceAll "^(.* .*)$" "'$1'" (.|sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+            Load the key: `sudo zfs load-key {{with
+            query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{reReplaceAll "^(.* .*)$" "'$1'" (.|sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"})
             > 0 and on (job, instance, pool) zfs_pool_expected
           description: Encrypted data on {{$labels.pool}} could be used before the last
@@ -3603,8 +3602,8 @@ spec:
           severity: warning
       - alert: ZfsDatasetUnmounted
         annotations:
-          action: See whether programs have written into the empty folder. Then run `zfs
-            mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them.
+          action: 'See whether programs have written into the empty folder: a mount would
+            hide that. Then mount the datasets as the runbook says.'
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"})
             > 0 and on (job, instance, pool) zfs_pool_expected
           description: Data on {{$labels.pool}} was mounted before the last boot and is
@@ -3626,9 +3625,8 @@ spec:
           severity: warning
       - alert: ZfsPoolReadOnly
         annotations:
-          action: If it was imported so to rescue data, copy the data first. Otherwise stop
-            what uses it and run `zpool export {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}
-            && zpool import -l {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
+          action: If it was imported so to rescue data, copy the data first. Otherwise export
+            it and import it again, as the runbook says.
           condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected
           description: '{{$labels.pool}} can be read. Nothing can be written to it, and
             it is neither scrubbed nor resilvered.'
@@ -3648,8 +3646,8 @@ spec:
           severity: warning
       - alert: ZfsPoolFillingUp
         annotations:
-          action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, or order disks.'
+          action: 'See what takes up the space: `sudo zfs list -o space -r {{reReplaceAll
+            "^(.* .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, or order disks.'
           condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
           description: |-
             {{$labels.pool}} has been growing for days, and every write fails when it is full.{{range
@@ -3673,7 +3671,7 @@ spec:
         annotations:
           action: |-
             Check that there is a good backup of the disk ({{$labels.name}}). Then {{with
-            query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+            query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: smart_disk_failing == 1
           description: |-
             Disks that report this often stop within days or weeks.{{with
@@ -3716,7 +3714,7 @@ spec:
         annotations:
           action: |-
             Check the backup, then test the disk ({{$labels.name}}) overnight: `sudo smartctl -t long {{with
-            query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+            query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
             > 0
           description: |-
@@ -3782,7 +3780,7 @@ spec:
         annotations:
           action: |-
             Plan to replace the disk ({{$labels.name}}). Within the next weeks, {{with
-            query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+            query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: 100 * smart_disk_wear_ratio >= 90
           description: |-
             This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with
@@ -3850,7 +3848,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the cable of the disk ({{$labels.name}}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the cable of the disk ({{$labels.name}}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{.Labels.replace}}`{{end}}{{end}}.
           condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
             of its vdev. It slows down the whole pool, and may be about to fail.
@@ -3870,7 +3868,7 @@ spec:
           severity: warning
       - alert: ZfsPoolSuspended
         annotations:
-          action: 'Reconnect the disks (cable, power, enclosure), then run `zpool clear
+          action: 'Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear
             {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Do not reboot before that:
             unsaved writes are still in memory.'
           condition: zfs_pool_state{state="suspended"} == 1
@@ -3894,7 +3892,8 @@ spec:
       - alert: ZfsPoolUnavailable
         annotations:
           action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them
-            (cable, power), then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
+            (cable, power), then run `sudo zpool clear {{reReplaceAll "^(.* .*)$" "''$1''"
+            $labels.pool}}`.'
           condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
           description: |-
             {{$labels.pool}} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{with
@@ -3936,8 +3935,8 @@ spec:
           severity: critical
       - alert: ZfsPoolMissing
         annotations:
-          action: 'See which pools can be imported: `zpool import`. Then run `zpool import
-            {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
+          action: 'See which pools can be imported: `sudo zpool import`. Import it as the
+            runbook says: a replica must not be mounted over its original.'
           condition: zfs_pool_imported == 0
           description: '{{$labels.pool}} was here before the last boot, or is named in the
             exporter''s configuration, and is not imported now.'
@@ -3948,8 +3947,7 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolMissing
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not imported,
-            its data is unavailable. Run zpool import {{reReplaceAll "^(.* .*)$" "''$1''"
-            $labels.pool}}'
+            its data is unavailable. Import it'
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolMissing"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -3958,8 +3956,8 @@ spec:
           severity: critical
       - alert: ZfsPoolRemoved
         annotations:
-          action: 'If it was a mistake, see whether it can be imported: `zpool import`,
-            for a destroyed pool `zpool import -D`.'
+          action: If it was a mistake, write nothing to its disks, and import it as the
+            runbook says. That also works for a destroyed pool.
           condition: time() - zfs_pool_removed_timestamp_seconds < 3600
           description: '{{$labels.pool}} was in use and is not any more. It is no longer
             watched, and not missed after a reboot.'
@@ -3980,7 +3978,7 @@ spec:
         annotations:
           action: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `sudo zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `sudo zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `sudo zpool status {{$pool}}`. Replace it: `sudo zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_vdev_redundancy_remaining <= 0
           description: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}If one more disk of the same vdev fails, all data on {{$labels.pool}} is lost.{{range
@@ -3996,7 +3994,7 @@ spec:
             $at, $disk:=query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q}and on(vdev)(zfs_vdev_damaged{%s}==1 or zfs_vdev_state{%s,state="degraded"}==1)` $p $below $p $p)|sortByLabel "guid"}}{{if $at}} {{end}}{{.Labels.guid}}{{end}}
           summary: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See sudo zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsRedundancyExhausted"}
         labels:
           alert_group: ""
@@ -4006,7 +4004,7 @@ spec:
         annotations:
           action: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `sudo zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `sudo zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `sudo zpool status {{$pool}}`. Replace it: `sudo zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_pool_state{state="degraded"} == 1
           description: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} {{if
@@ -4021,7 +4019,7 @@ spec:
             $at, $disk:=query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q}and on(vdev)(zfs_vdev_damaged{%s}==1 or zfs_vdev_state{%s,state="degraded"}==1)` $p $below $p $p)|sortByLabel "guid"}}{{if $at}} {{end}}{{.Labels.guid}}{{end}}
           summary: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See sudo zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolDegraded"}and gjallarhorn:alert:lasted>=15
         labels:
@@ -4032,7 +4030,7 @@ spec:
         annotations:
           action: |-
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{if
-            query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{end}}List the files as root: `zpool status -v {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Restore each from a backup or a snapshot, then run `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
+            query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{end}}List the files: `sudo zpool status -v {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
           condition: zfs_pool_data_errors > 0
           description: ZFS found data on {{$labels.pool}} that it could not repair from
             any copy. Reading it returns an error. All other data is fine.
@@ -4054,8 +4052,8 @@ spec:
         annotations:
           action: 'Most disks of the pool have errors, so replace none yet. Check what they
             share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`).
-            Then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}` and
-            `zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
+            Then run `sudo zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`
+            and `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
           condition: count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total)
             > 0) >= 3
           description: Disks seldom fail together. A new disk would get the same errors,
@@ -4077,7 +4075,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `sudo smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `sudo zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range
@@ -4100,7 +4098,7 @@ spec:
           severity: warning
       - alert: ZfsDiskDropped
         annotations:
-          action: Look for the cause in `sudo dmesg -T`. Then `zpool scrub {{reReplaceAll
+          action: Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub {{reReplaceAll
             "^(.* .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk
             yourself.
           condition: zfs_disk_drops > 0
@@ -4123,7 +4121,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `sudo dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `sudo smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `sudo dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range
@@ -4148,7 +4146,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `sudo zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. The runbook says how to replace it.{{end}}
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
             {{range
@@ -4171,8 +4169,8 @@ spec:
           severity: warning
       - alert: ZfsResilverStalled
         annotations:
-          action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `zpool
-            iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
+          action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo
+            zpool iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
           condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
           description: Until the resilver has finished, {{$labels.pool}} can lose fewer
             disks than it was built for.
@@ -4194,7 +4192,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool)}}Import the pool, run `zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it again.{{else}}Start one: `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
+            query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool)}}Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it.{{else}}Start one: `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
           condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
           description: A scrub reads all data and repairs silent corruption while there
             is still a good copy.
@@ -4205,7 +4203,7 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsScrubOverdue
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for
-            {{$value}} days. Run zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
+            {{$value}} days. Run sudo zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
         expr: |
           gjallarhorn:alert:value{alertname="ZfsScrubOverdue"}and gjallarhorn:alert:lasted>=3600
         labels:
@@ -4215,8 +4213,8 @@ spec:
       - alert: ZfsPoolCapacity
         annotations:
           action: |-
-            {{$set:=$labels.pool}}{{$holder:=""}}{{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them{{end}}.
+            {{$holder:=""}}{{with
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
           description: |-
             ZFS slows down above 90 %, and writes fail when the pool is full.{{range
@@ -4239,8 +4237,8 @@ spec:
       - alert: ZfsPoolFull
         annotations:
           action: |-
-            {{$set:=$labels.pool}}{{$holder:=""}}{{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$set = (first .).Labels.dataset}}{{$holder = (first .).Labels.holder}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `zfs list -t snapshot {{$set}}`. Keep the last one that a replica has. See what deleting all up to NAME would free: `zfs destroy -nv {{$set}}@%NAME`. Without the `n`, it deletes them{{end}}.
+            {{$holder:=""}}{{with
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
           description: |-
             The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".{{range

@@ -19,6 +19,7 @@ fn disk_name(text: &str) -> Option<&str> {
 fn disks_in_commands(action: &str) -> Vec<&str> {
     let mut disks = Vec::new();
     for command in action.split('`').skip(1).step_by(2) {
+        let command = command.trim_start_matches("sudo ");
         for word in command.split(' ') {
             let is_guid = command.starts_with("zpool ")
                 && !command.starts_with("zpool iostat ")

@@ -16,7 +16,7 @@ enum Source {
     Host,
     /// The guid of the disk in the commands of the annotation `action`.
     Guid,
-    /// The member that `microk8s remove-node` has in that annotation.
+    /// The address of a member, with which that annotation ends.
     Member,
     /// The label `data` of a dataset.
     Dataset,
@@ -25,15 +25,24 @@ enum Source {
 }
 use Source::{Claim, Dataset, Guid, Host, Label, Member, Namespace};
 
-const WITH_GUID: &str =
-    "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed";
+const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed \
+                         ZfsDiskLagging SmartDiskFailing SmartDiskWorn SmartErrorsGrowing";
+/// Their procedures act on the host whose exporter has reported the fault.
+const ON_THE_HOST: &str = "StoreGap StoreCorrupt IdentityBroken VoterLagging NodeNotConform NodeMemoryCgroupOff \
+                           EccCorrected EccUncorrected HostDiskFull HostDiskMissing HostDiskReadOnly DiskErrors \
+                           PiFanGone PiPsuWeak PiSamplerStale PiSensorLost PiSoftTempLimit PiThrottled PiUnderVoltage \
+                           PiUnderVoltageSinceBoot KubeNodeEvicting SourceLost SourceBlocked RoleMissing Zfs* Smart*";
 const UNCOVERED: &str = "BackupMissing BackupDataDropped BackupCopyExpiring";
 const WORKLOADS: &str = "AppDown AppUpdateFailed AppOutOfMemory VolumeFull CronJobFailing";
 
 /// The runbooks (`Zfs*`: all that begin so), the text that ends with the placeholder, and its
 /// value.
 const VALUES: [(&str, &str, Source); 26] = [
-    ("Zfs*", "POOL", Label("pool")),
+    (
+        "Zfs* SmartDiskFailing SmartDiskWorn SmartErrorsGrowing",
+        "POOL",
+        Label("pool"),
+    ),
     ("ZfsQuotaNearlyFull", "DATASET", Label("dataset")),
     (WITH_GUID, "OLD", Guid),
     // In `/dev/disk/by-id/DISK` it is a name, which the alert does not have.
@@ -42,7 +51,7 @@ const VALUES: [(&str, &str, Source); 26] = [
         "POOL DISK",
         Guid,
     ),
-    ("BackupMissing", "DATASET", Dataset),
+    (UNCOVERED, "DATASET", Dataset),
     (UNCOVERED, "NAMESPACE", Claim(0)),
     (UNCOVERED, "NAME", Claim(1)),
     ("BackupVerifyOverdue", "--target NAME", Label("target")),
@@ -50,7 +59,11 @@ const VALUES: [(&str, &str, Source); 26] = [
     (WORKLOADS, "NAMESPACE", Label("namespace")),
     ("AppUpdateFailed", "deployment NAME", Label("app")),
     ("AppOutOfMemory", "NAME", Label("pod")),
-    ("VolumeFull", "NAME", Label("persistentvolumeclaim")),
+    (
+        "VolumeFull ZfsQuotaNearlyFull",
+        "NAME",
+        Label("persistentvolumeclaim"),
+    ),
     ("CronJobFailing", "cronjob/NAME", Label("cronjob")),
     (
         "CertificateNotRenewed SealedSecretFailed",
@@ -66,20 +79,16 @@ const VALUES: [(&str, &str, Source); 26] = [
     ("HostUnitFailed", "UNIT", Label("name")),
     ("ExporterDown KubeNodeDown Source* Role*", "HOST", Host),
     ("KubeNodeDown", "node NAME", Label("instance")),
-    ("KubeNodeDown", "drain NODE", Label("instance")),
+    ("KubeNodeDown", "NODE", Label("instance")),
     ("SourceStale", "ROLE", Label("role")),
     (
-        "NodeListMismatch NodeNotReady RoleTableDiffers",
+        "NodeListMismatch NodeNotReady RoleTableDiffers GhostMember RemovedNodeRunning NodeRoleLabelWrong ApiServerDown",
         "NODE",
         Label("node"),
     ),
     ("GhostMember", "remove-node ADDRESS", Member),
     ("PartialPartition", "-vz PEER", Label("node")),
-    (
-        "StoreGap StoreCorrupt NodeNotConform NodeMemoryCgroupOff",
-        "safe-to-stop NODE",
-        Host,
-    ),
+    (ON_THE_HOST, "NODE", Host),
 ];
 
 /// What is known of an alert.
@@ -113,10 +122,9 @@ impl<'a> Values<'a> {
             Guid => self.guid(label("pool")?),
             Member => self
                 .action
-                .split_once("`microk8s remove-node ")?
+                .rsplit_once("Its address is ")?
                 .1
-                .split(' ')
-                .next(),
+                .strip_suffix('.'),
             Dataset => data("dataset"),
             Claim(part) => data("claim")?
                 .split_once('/')
