@@ -49,6 +49,6 @@ fn only_the_page_with_the_guard_marks_a_dataset_as_needing_no_backup() -> Result
 fn no_example_has_a_retention_of_its_own() -> Result<()> {
     // restic, borg and kopia; MinIO; Velero; sanoid.
     let retention = r"--keep-[a-z-]+[ =]\d|expire-days[ =]\d|--ttl[ =]\d|autoprune";
-    assert_eq!(places_with(retention)?, [Path::new(""); 0]);
+    assert_eq!(places_with(retention)?, Vec::<PathBuf>::new());
     Ok(())
 }

@@ -327,6 +327,22 @@ mod tests {
     }
 
     #[test]
+    fn a_node_is_filled_in_by_its_name_and_never_by_its_address() {
+        for (instance, file) in [
+            ("pi-2:19137", r#"labels-<var title="NODE">pi-2<"#),
+            ("10.0.0.2:19137", "labels-<mark>NODE<"),
+        ] {
+            let labels = [("instance".into(), instance.into())].into();
+            let values = Values {
+                labels: &labels,
+                action: "",
+            };
+            let page = filled("StoreGap", Some(values)).unwrap().html;
+            assert!(page.contains(file), "{page}");
+        }
+    }
+
+    #[test]
     fn what_the_alert_does_not_say_stays_a_placeholder() {
         let labels = [
             ("pool", "my tank"),

@@ -1,5 +1,5 @@
-//! The procedures that several runbooks share. Each is a section of the manual, and a runbook's page
-//! ends with those that it links to.
+//! The procedures that several runbooks share. Each is a section of the manual, and a runbook's
+//! page ends with those that it links to.
 
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag};

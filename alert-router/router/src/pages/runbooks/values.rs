@@ -3,6 +3,8 @@
 //! Only what is listed here is filled in. `NODE`, for example, is often another node than that of
 //! the alert, and the label `namespace` may be that of an exporter.
 
+use std::net::IpAddr;
+
 use gjallarhorn_engine::Labels;
 
 /// Where a value comes from.
@@ -14,6 +16,8 @@ enum Source {
     Namespace,
     /// The label `instance` without its port.
     Host,
+    /// The same if it is a name, as that of a node must be.
+    Node,
     /// The guid of the disk in the commands of the annotation `action`.
     Guid,
     /// The address of a member, with which that annotation ends.
@@ -23,7 +27,7 @@ enum Source {
     /// The part of `NAMESPACE/NAME` in the label `data` of a claim.
     Claim(usize),
 }
-use Source::{Claim, Dataset, Guid, Host, Label, Member, Namespace};
+use Source::{Claim, Dataset, Guid, Host, Label, Member, Namespace, Node};
 
 const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed \
                          ZfsDiskLagging SmartDiskFailing SmartDiskWorn SmartErrorsGrowing";
@@ -31,7 +35,7 @@ const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors 
 const ON_THE_HOST: &str = "StoreGap StoreCorrupt IdentityBroken VoterLagging NodeNotConform NodeMemoryCgroupOff \
                            EccCorrected EccUncorrected HostDiskFull HostDiskMissing HostDiskReadOnly DiskErrors \
                            PiFanGone PiPsuWeak PiSamplerStale PiSensorLost PiSoftTempLimit PiThrottled PiUnderVoltage \
-                           PiUnderVoltageSinceBoot KubeNodeEvicting SourceLost SourceBlocked RoleMissing Zfs* Smart*";
+                           PiUnderVoltageSinceBoot SourceLost SourceBlocked RoleMissing Zfs* Smart*";
 const UNCOVERED: &str = "BackupMissing BackupDataDropped BackupCopyExpiring";
 const WORKLOADS: &str = "AppDown AppUpdateFailed AppOutOfMemory VolumeFull CronJobFailing";
 
@@ -88,7 +92,7 @@ const VALUES: [(&str, &str, Source); 26] = [
     ),
     ("GhostMember", "remove-node ADDRESS", Member),
     ("PartialPartition", "-vz PEER", Label("node")),
-    (ON_THE_HOST, "NODE", Host),
+    (ON_THE_HOST, "NODE", Node),
 ];
 
 /// What is known of an alert.
@@ -119,6 +123,9 @@ impl<'a> Values<'a> {
             Label(name) => label(name),
             Namespace => label("exported_namespace").or(label("namespace")),
             Host => label("instance").map(crate::names::without_port),
+            Node => label("instance")
+                .map(crate::names::without_port)
+                .filter(|host| host.trim_matches(['[', ']']).parse::<IpAddr>().is_err()),
             Guid => self.guid(label("pool")?),
             Member => self
                 .action

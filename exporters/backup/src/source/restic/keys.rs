@@ -68,7 +68,8 @@ impl Keys {
     }
 
     /// Why restic cannot open the repository, although the master key is known here. After a new
-    /// password it fails as `denied`, and so does each reading until the exporter has that password.
+    /// password it fails as `denied`, and so does each reading until the exporter has that
+    /// password.
     pub(super) fn fault(&mut self, store: &mut dyn Store) -> Result<Option<String>, Failure> {
         let Some(found) = self.found.clone() else {
             return Ok(None);
