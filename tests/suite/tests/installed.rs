@@ -19,7 +19,7 @@ use gjallarhorn_rig::place::{checkout, free_port, temporary};
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::terminal::Terminal;
 use gjallarhorn_rig::wait::until;
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 /// For everything that is waited for: an emulated machine with systemd needs minutes on a busy one.
 const TIMEOUT: Duration = Duration::from_secs(900);
@@ -288,13 +288,7 @@ pub(crate) fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> R
 /// The blocks of commands in README's chapter `Install`, without the indentation.
 pub(crate) fn readme_blocks() -> Result<Vec<Vec<String>>> {
     let readme = tree::read(&checkout().join("README.md"))?;
-    let chapter = readme
-        .split("\n## ")
-        .find(|chapter| chapter.starts_with("Install"))
-        .context("README has no Install")?;
-    let blocks = chapter
-        .split("\n\n")
-        .filter(|block| block.starts_with("    "));
+    let blocks = runbook::blocks(&readme, "## Install").into_iter();
     Ok(blocks
         .map(|block| block.lines().map(|line| line.trim().to_owned()).collect())
         .collect())

@@ -8,7 +8,7 @@ use gjallarhorn_rig::chain::{Prometheus, peer};
 use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
-use gjallarhorn_suite::runbook::section;
+use gjallarhorn_suite::runbook::{Form, code, section};
 use gjallarhorn_suite::tree::read;
 
 /// The hash of `word`, as `htpasswd -nBC 10 prometheus` prints it.
@@ -26,10 +26,10 @@ fn one_file_protects_our_exporter_and_that_of_prometheus() -> Result<()> {
         .args(["-ec", &format!("{commands}\ncp odin.* ../ca.pem ~")])
         .env("HOME", folder.path())
         .run(DEFAULT_TIMEOUT)?;
-    let mut blocks = page
-        .split("```yaml\n")
-        .skip(1)
-        .filter_map(|block| block.split("```").next());
+    let yaml = Form::Fenced("yaml".to_owned());
+    let code = code(&page);
+    let blocks = code.iter().filter(|code| code.form == yaml);
+    let mut blocks = blocks.map(|code| code.text.as_str());
     let web_config = folder.path().join("web.yaml");
     std::fs::write(
         &web_config,

@@ -125,10 +125,7 @@ fn host_with_repository(switch: &Namespaces) -> Result<Debian> {
 /// Step 2 of "A restic job". Returns what it printed.
 fn give_access(host: &Debian) -> Result<String> {
     let page = tree::read(&checkout().join(START))?;
-    let (_, step) = page.split_once("\n2. ").context("no step 2")?;
-    let (step, _) = step.split_once("\n3. ").context("no step 3")?;
-    let lines = step.lines().filter(|line| line.starts_with("       "));
-    let commands = Vec::from_iter(lines).join("\n");
+    let commands = runbook::block_with(&page, "gjallarhorn-exporter setup")?;
     host.shell(&commands.replace(" setup", " setup --yes 2>&1"))
 }
 

@@ -81,12 +81,5 @@ pub(super) fn rights() -> Result<String> {
 /// The commands of the manual that make a kubeconfig for the service account.
 fn kubeconfig_as_documented() -> Result<String> {
     let page = fs::read_to_string(checkout().join("docs/backup/kubernetes.md"))?;
-    let (_, page) = page
-        .split_once("**A kubeconfig for the service account**")
-        .context("the manual names it")?;
-    let lines = page.lines().skip_while(|line| !line.starts_with("      "));
-    Ok(lines
-        .map_while(|line| line.strip_prefix("      "))
-        .collect::<Vec<_>>()
-        .join("\n"))
+    runbook::block_with(&page, "create token gjallarhorn-backup")
 }

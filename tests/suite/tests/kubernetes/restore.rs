@@ -2,6 +2,7 @@
 //! test compares the files of running apps afterwards.
 
 use gjallarhorn_rig::place::{cache, temporary};
+use gjallarhorn_suite::runbook::{self, Form};
 use tempfile::TempDir;
 
 use super::flux::add_controllers;
@@ -108,12 +109,11 @@ impl Home {
 /// The indented blocks below a heading, with `monday` as the Backup and the node's own pool.
 fn blocks(page: &str, heading: &str) -> Result<Vec<String>> {
     let page = tree::read(&checkout().join(page))?;
-    let (_, rest) = page
-        .split_once(&format!("\n{heading}\n"))
-        .with_context(|| format!("no heading {heading}"))?;
-    let paragraphs = rest.split("\n\n").take_while(|text| !text.starts_with('#'));
-    let commands = paragraphs.filter(|text| text.trim_start_matches('\n').starts_with("    "));
-    let filled = commands.map(|text| {
+    let code = runbook::code(&page).into_iter();
+    let below = code.filter(|code| code.headings.last().is_some_and(|last| last == heading));
+    let commands = below.filter(|code| code.form == Form::Indented);
+    let filled = commands.map(|code| {
+        let text = code.text.trim_end();
         text.replace("BACKUP", "monday")
             .replace("/tank/", "/var/lib/tank/")
             .replace("/mnt/", "/var/lib/mnt/")

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use gjallarhorn_rig::debian::{Debian, NETWORK};
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 use super::Home;
 
@@ -34,10 +34,13 @@ const FORWARD: &str = "systemd-run nsenter --net --target $(docker inspect --for
 
 /// The commands of a page that contain a word.
 fn commands(page: &str, word: &str) -> Result<String> {
-    let page = tree::read(&checkout().join(page))?;
-    let lines = page
-        .lines()
-        .filter_map(|line| line.strip_prefix("    ").or(line.strip_prefix("#   ")));
+    // The comments of a YAML file have indented commands too.
+    let page = tree::read(&checkout().join(page))?.replace("\n#   ", "\n\n    ");
+    let code = runbook::code(&page);
+    let blocks = code
+        .iter()
+        .filter(|code| code.form == runbook::Form::Indented);
+    let lines = blocks.flat_map(|code| code.text.lines());
     let found = lines
         .filter(|line| line.contains(word))
         .collect::<Vec<_>>()

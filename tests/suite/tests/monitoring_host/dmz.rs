@@ -3,11 +3,11 @@
 //!
 //! pi-1 monitors from the LAN, odin is in the DMZ, and pi-2 sends through an agent.
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use gjallarhorn_rig::debian::NETWORK;
 use gjallarhorn_rig::namespaces::Namespaces;
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 use super::Home;
 use crate::installed::types;
@@ -27,14 +27,7 @@ fn request(arguments: &str) -> String {
 /// Gives a command the block of the page that has these words.
 fn from_page(command: &str, words: &str) -> Result<String> {
     let page = tree::read(&checkout().join("docs/dmz.md"))?.replace("192.168.1", NETWORK);
-    let block = page
-        .split("```")
-        .skip(1)
-        .step_by(2)
-        .find(|block| block.contains(words));
-    let (_, lines) = block
-        .and_then(|block| block.split_once('\n'))
-        .with_context(|| format!("no block with {words}"))?;
+    let lines = runbook::block_with(&page, words)?;
     Ok(format!("{command} <<'END'\n{lines}END\n"))
 }
 

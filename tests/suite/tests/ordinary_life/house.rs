@@ -13,7 +13,7 @@ use gjallarhorn_rig::namespaces::Namespaces;
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::unix_now;
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 use super::events::{Fault, Host, Kind, Start};
 use super::pause;
@@ -114,11 +114,8 @@ impl House {
     /// Follows docs/install.md. Returns what `status` said before and after.
     pub(super) fn rebuild(&mut self, packages: &[PathBuf]) -> Result<[String; 2]> {
         let page = tree::read(&checkout().join("docs/install.md"))?;
-        let section = page
-            .split("\n## ")
-            .find(|one| one.starts_with("Save and rebuild"));
-        let lines = section.context("the page has no such section")?.lines();
-        let commands: Vec<&str> = lines.filter_map(|line| line.strip_prefix("    ")).collect();
+        let blocks = runbook::blocks(&page, "## Save and rebuild the monitoring host").concat();
+        let commands = Vec::from_iter(blocks.lines());
         let [save, restore @ ..] = &commands[..] else {
             bail!("the section has no commands");
         };

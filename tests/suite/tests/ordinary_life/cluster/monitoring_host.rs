@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::debian::{Debian, NETWORK};
 use gjallarhorn_rig::dqlite::Cluster;
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{runbook, tree};
 
 use super::super::house::begin_the_day;
 use super::super::phone::Phone;
@@ -75,10 +75,10 @@ impl MonitoringHost {
 /// The commands in the chapter with this title.
 fn commands(title: &str) -> Result<Vec<String>> {
     let page = tree::read(&checkout().join(PAGE))?;
-    let mut chapters = page.split("\n## ");
-    let chapter = chapters
-        .find(|chapter| chapter.contains(&format!(". {title}\n")))
+    let heading = page
+        .lines()
+        .find(|line| line.starts_with("## ") && line.ends_with(&format!(". {title}")))
         .with_context(|| format!("{PAGE} has no chapter {title}"))?;
-    let commands = chapter.lines().filter_map(|line| line.strip_prefix("    "));
-    Ok(commands.map(str::to_owned).collect())
+    let commands = runbook::blocks(&page, heading).concat();
+    Ok(commands.lines().map(str::to_owned).collect())
 }
