@@ -117,7 +117,7 @@ fn host_with_repository(switch: &Namespaces) -> Result<Debian> {
     host.shell(&format!(
         "echo word >/etc/password; install -m 600 /etc/password /root/.restic-password
          {RESTIC} init; {RESTIC} backup /etc/hostname
-         echo '{target}' | cut -c 4- >>/etc/gjallarhorn/exporter.yaml"
+         echo '{target}' >>/etc/gjallarhorn/exporter.yaml"
     ))?;
     Ok(host)
 }
