@@ -83,10 +83,7 @@ fn swap_ends_when_it_stays_off() -> Result<()> {
     host.shell("echo '/swapfile file 1048572 0 -2' >>proc/swaps")?;
     host.stays(6)?;
     let advice = host.exporter("explain")?.arg("node").run(DEFAULT_TIMEOUT)?;
-    ensure!(
-        advice.contains("systemctl mask 'swapfile.swap'"),
-        "{advice}"
-    );
+    ensure!(advice.contains(r#"follow "swap_unit""#), "{advice}");
     host.shell("sed -i 1!d proc/swaps")?;
     host.stays(12)?;
     host.shell("mkdir -p etc/systemd/system; ln -s /dev/null etc/systemd/system/swapfile.swap")?;
