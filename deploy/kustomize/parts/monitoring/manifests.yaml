@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: exporter
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -34,7 +34,7 @@ metadata:
     app.kubernetes.io/component: quorum
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -60,7 +60,7 @@ metadata:
     app.kubernetes.io/component: router
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -87,7 +87,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -101,7 +101,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -115,7 +115,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -129,7 +129,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -143,7 +143,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -157,7 +157,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -171,7 +171,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -185,7 +185,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -199,7 +199,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -213,7 +213,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -227,7 +227,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -241,7 +241,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -2572,7 +2572,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -2586,7 +2586,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
   groups:
