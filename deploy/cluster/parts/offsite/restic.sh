@@ -6,6 +6,7 @@ parent=$1
 shift
 snapshot=restic-offsite
 
+fail() { echo "FAILED: $* Nothing was stored or pruned." >&2; exit 1; }
 zfs() { chroot /host zfs "$@"; }
 
 clean() {
@@ -26,7 +27,21 @@ for dataset in $(echo "$datasets" | awk -F '\t' 'NR > 1 && !($2 == "none" && $3 
   mount -t zfs -o ro "$dataset@$snapshot" "/$dataset"
 done
 
-restic cat config >/dev/null 2>&1 || restic init
+# A snapshot that lacks a source would count as a good one, and push the good ones out of the retention.
+for source in "/$parent" "$@"; do
+  if ! find "$source/" -type f | grep -q .; then fail "$source has no files. Is its dataset mounted and unlocked?"; fi
+done
+
+# A directory also has files while only some of its datasets are mounted.
+mounts=$(zfs list -H -r -t filesystem -o canmount,mounted,mountpoint "${parent%%/*}")
+for directory in "$@"; do
+  away=$(echo "$mounts" | awk -F '\t' -v top="${directory%/}/" '$1 == "on" && $2 == "no" && index($3 "/", top) == 1 { print $3 }')
+  if [ -n "$away" ]; then fail "the dataset of $away is locked or not mounted."; fi
+done
+
+restic --no-lock cat config >/dev/null 2>&1 || restic init
+# A Job that was killed has left its lock. This removes only locks that nobody has renewed for 30 minutes.
+restic unlock
 restic backup --host "$NODE" "/$parent" "$@"
 clean
 # Other jobs may use this repository, with a retention of their own.

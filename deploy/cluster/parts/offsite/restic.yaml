@@ -27,6 +27,6 @@ spec:
                 - {name: host, mountPath: /host, readOnly: true, mountPropagation: HostToContainer}
                 - {name: script, mountPath: /script}
           volumes:
-            - {name: photos, hostPath: {path: /tank/photos, type: DirectoryOrCreate}}
+            - {name: photos, hostPath: {path: /tank/photos, type: Directory}}
             - {name: host, hostPath: {path: /, type: Directory}}
             - {name: script, configMap: {name: offsite}}

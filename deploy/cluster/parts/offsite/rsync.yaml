@@ -1,4 +1,4 @@
-# An example: a plain copy on a NAS. What is deleted here is deleted there, so the NAS should make snapshots.
+# An example: a plain copy on a NAS. It deletes nothing there.
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: rsync, namespace: velero, labels: {backup: "yes"}}
@@ -19,8 +19,12 @@ spec:
               command: [sh, -ec]
               args:
                 - |
+                  if ! find /data/photos/ -type f | grep -q .; then
+                    echo "FAILED: there are no photos. Is their dataset mounted and unlocked?" >&2
+                    exit 1
+                  fi
                   apk add --quiet rsync openssh-client
-                  rsync --archive --delete --timeout=300 \
+                  rsync --archive --timeout=300 \
                     --rsh="ssh -i /ssh/id_ed25519 -o BatchMode=yes -o UserKnownHostsFile=/ssh/known_hosts" /data/photos/ backup@nas.lan:photos/
               volumeMounts:
                 - {name: photos, mountPath: /data/photos, readOnly: true}

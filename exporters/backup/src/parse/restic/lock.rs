@@ -8,8 +8,8 @@ use serde::Deserialize;
 use super::file::Unreadable;
 use super::snapshot::timestamp;
 
-/// Restic writes its lock anew every five minutes, and ignores one that is older than this
-/// (`internal/repository/lock.go`).
+/// Restic writes its lock anew every five minutes. One that is older than this still stops other
+/// processes, until `restic unlock` removes it (`Stale` in `internal/restic/lock.go`).
 const STALE_AFTER: Duration = Duration::from_secs(30 * 60);
 
 /// A lock of a repository.
