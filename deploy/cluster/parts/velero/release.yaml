@@ -19,8 +19,12 @@ spec:
     # The object store for Velero, on the ZFS pool. Keep it inside the cluster.
     mode: standalone
     # MinIO gets no more releases, and its images were withdrawn. Silo is a fork by another maker.
-    image: {repository: docker.io/pgsty/silo, tag: RELEASE.2026-10-26T00-00-00Z}
-    mcImage: {repository: docker.io/pgsty/mc, tag: RELEASE.2026-10-26T00-00-00Z}
+    image:
+      repository: docker.io/pgsty/silo
+      tag: RELEASE.2026-10-26T00-00-00Z@sha256:7bb2aff6b89efe1cb1303c10fc21d579447434ed06649ac9ec05a5e2dbf30ad7
+    mcImage:
+      repository: docker.io/pgsty/mc
+      tag: RELEASE.2026-10-26T00-00-00Z@sha256:ce62c9053c69ce12a527a322345b5ad9f44b5f8a7b8189f82e516f2e3f30f1d8
     existingSecret: minio
     # The chart makes an administrator with a known password by default.
     users: []
