@@ -89,16 +89,19 @@ fn a_job_whose_pings_fail_makes_its_backup_and_keeps_its_exit_code() -> Result<(
     let folder = temporary()?;
     let job = block("docs/backup/runs.md", "sh")?
         .replace("localhost:19134", &format!("127.0.0.1:{}", free_port()?))
-        .replace("/srv/photos/ nas:photos/", "photos/ copy/");
+        .replace("/srv/photos/", "photos/")
+        .replace("nas:photos/", "copy/");
     let exit_code = || -> Result<Option<i32>> {
         let shell = Program::new("the job", "sh").args(["-ec", &job]);
         let mut running = shell.env("KEY", "key").within(folder.path()).start()?;
         Ok(running.ended(TIMEOUT)?.code())
     };
-    // That of rsync for a missing source.
-    assert_eq!(exit_code()?, Some(23));
     std::fs::create_dir(folder.path().join("photos"))?;
     std::fs::write(folder.path().join("photos/cat"), "cat")?;
+    // That of rsync for a copy that is no directory.
+    std::fs::write(folder.path().join("copy"), "")?;
+    assert_eq!(exit_code()?, Some(3));
+    std::fs::remove_file(folder.path().join("copy"))?;
     assert_eq!(exit_code()?, Some(0));
     assert_eq!(tree::read(&folder.path().join("copy/cat"))?, "cat");
     Ok(())
