@@ -12,6 +12,8 @@ import yaml
 # Which part installs the kinds that Kubernetes does not have.
 CRDS = {"SealedSecret": "sealed-secrets", "ClusterIssuer": "cert-manager", "Middleware": "ingress"}
 HOSTNAME = "kubernetes.io/hostname"
+# docs/restore.md waits for these parts in a new cluster.
+WAY_BACK = ["velero", "offsite"]
 
 
 def main(folder: Path, readme: str) -> list[str]:
@@ -25,6 +27,7 @@ def main(folder: Path, readme: str) -> list[str]:
         if row not in readme:
             found.append(f"README.md: the row of {name} must begin with: {row}")
         found += [f"{name}: a Secret that is not encrypted" for one in objects if one["kind"] == "Secret"]
+    found += [f"{name} needs monitoring, whose node a new cluster may lack" for name in WAY_BACK if "monitoring" in needed(name, needs)]
     found += places(values(parts["monitoring"]), values(parts["gjallarhorn"])["router"])
     config = values(parts["monitoring"])["alertmanager"]["config"]
     (folder / "alertmanager.yml").write_text(yaml.safe_dump(config))
@@ -61,16 +64,22 @@ def nodes(spec: dict) -> list[str]:
     return [name for term in terms for one in term["matchExpressions"] if one["key"] == HOSTNAME for name in one["values"]]
 
 
-def order(name: str, objects: list[dict], parts: dict, needs: dict) -> list[str]:
-    """The kinds and namespaces of a part must exist before Flux applies it."""
+def needed(name: str, needs: dict) -> set[str]:
+    """The parts for which a part waits, also through others."""
     before, todo = set(), list(needs[name])
     while todo:
         part = todo.pop()
-        if part not in parts:
-            return [f"{name}: there is no part {part}"]
         if part not in before:
             before.add(part)
-            todo += needs[part]
+            todo += needs.get(part, [])
+    return before
+
+
+def order(name: str, objects: list[dict], parts: dict, needs: dict) -> list[str]:
+    """The kinds and namespaces of a part must exist before Flux applies it."""
+    before = needed(name, needs)
+    if unknown := before - set(parts):
+        return [f"{name}: there is no part {part}" for part in sorted(unknown)]
     if name in before:
         return [f"{name} depends on itself"]
     there = {"kube-system", None}

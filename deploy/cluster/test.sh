@@ -41,6 +41,18 @@ python deploy/cluster/check.py "$work" deploy/cluster/README.md
 tests/rig/peers/peer.sh amtool check-config "$work/alertmanager.yml" >/dev/null
 "$tools/helm" template gjallarhorn "$work/chart" --values "$work/gjallarhorn-values.yml" >/dev/null
 
+grep -q 'name: restic$' "$work/gjallarhorn.yaml" || fail "the part gjallarhorn watches restic without its Secret"
+
+# The first step for a cluster that is gone must stop all that deletes backups.
+mkdir "$work/gone"
+cp -r "$work/parts" "$work/gone"
+first_step=$(sed -n '/^### A cluster that is gone/,/git commit/s/^       //p' docs/restore.md | grep -v '^git ')
+(cd "$work/gone" && bash -ec "$first_step")
+suspended=$("$tools/kubectl" kustomize "$work/gone/parts/offsite" | grep -c '^  suspend: true$')
+[ "$suspended" = "$(grep -c '^kind: CronJob$' "$work/offsite.yaml")" ] || fail "docs/restore.md leaves a job of the part offsite running"
+velero=$("$tools/kubectl" kustomize "$work/gone/parts/velero")
+[[ $velero == *'- accessMode: ReadOnly'* ]] || fail "docs/restore.md lets Velero delete the Backups that have expired"
+
 mkdir "$work/two"
 cp "$work"/*.yaml "$work/two"
 documented '# two-routers: '

@@ -3,7 +3,7 @@ kind: Kustomization
 metadata: {name: offsite, namespace: flux-system}
 spec:
   path: ./parts/offsite
-  dependsOn: [{name: sealed-secrets}, {name: velero}, {name: gjallarhorn}]
+  dependsOn: [{name: sealed-secrets}, {name: velero}]
   sourceRef: {kind: GitRepository, name: flux-system}
   prune: true
   wait: true

@@ -8,11 +8,3 @@ spec:
     RESTIC_PASSWORD: REPLACE-THIS-FILE
     AWS_ACCESS_KEY_ID: REPLACE-THIS-FILE
     AWS_SECRET_ACCESS_KEY: REPLACE-THIS-FILE
----
-apiVersion: bitnami.com/v1alpha1
-kind: SealedSecret
-metadata: {name: restic, namespace: gjallarhorn}
-spec:
-  encryptedData:
-    password: REPLACE-THIS-FILE
-    credentials: REPLACE-THIS-FILE

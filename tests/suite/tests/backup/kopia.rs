@@ -74,9 +74,15 @@ fn a_kopia_server_is_read_and_a_file_restored() -> Result<()> {
         (page.value("backup_last_files", &[r#"target="photos""#]) == Some(1.0)).then_some(())
     })?;
 
+    // Only the older snapshot has the cat, and the list begins with that one.
+    fs::rename(path("photos/cat.jpg"), path("photos/dog.jpg"))?;
+    kopia()
+        .args(["snapshot", "create"])
+        .arg(path("photos"))
+        .run(DEFAULT_TIMEOUT)?;
+    let id = "$(kopia snapshot list --all | grep -oE ' k[0-9a-f]{32}' | head -n 1)";
     let script = documented(RESTORE, "## Restore from a backup of kopia")?
-        .replace("/path/to/FOLDER", &path("photos").display().to_string());
-    let script = script
+        .replace(" ID/", &format!(" {id}/"))
         .replace("/FILE", "/cat.jpg")
         .replace("/tmp/restored-FILE", "restored.jpg");
     let programs = given.with_file_name("");

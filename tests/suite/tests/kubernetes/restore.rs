@@ -67,6 +67,7 @@ impl Home {
         };
         let offsite = sealing("restic-secret.yaml")?
             .replace("s3:https://s3.example.net/home", "$work/offsite")
+            .replace("parts/gjallarhorn/", "$work/")
             .replace('…', "secret");
         let velero = sealing("velero/secret.yaml")?;
         home.shell(&format!(
@@ -229,13 +230,16 @@ fn a_new_cluster_gets_its_secrets_and_files_back() -> Result<()> {
     let restic = Program::new("restic", checkout().join("tests/rig/restic/restic.sh"));
     restic.args(["trixie", "version"]).run(LONG)?;
     let work = temporary()?;
-    let [stop_jobs, bucket, read_bucket] = &blocks(PAGE, "### A cluster that is gone")?[..] else {
+    let steps = blocks(PAGE, "### A cluster that is gone")?;
+    let [protect, list, bucket, _photos, read_bucket, _monitoring] = &steps[..] else {
         anyhow::bail!("a new cluster has other steps");
     };
     let old = Home::with_backup(&work)?;
     let before = old.shell("photos; notes")?;
     save_the_keys(&old)?;
-    old.shell(&format!("copy_offsite; cd $work/home\n{stop_jobs}"))?;
+    old.shell(&format!(
+        "copy_offsite; cd $work/home\n{protect}\nvelero_part >parts/velero/velero.yaml && push"
+    ))?;
     drop(old);
 
     let new = Home::start(&work)?;
@@ -249,8 +253,9 @@ fn a_new_cluster_gets_its_secrets_and_files_back() -> Result<()> {
     let jobs = "kubectl -n velero get cronjobs -o 'jsonpath={.items[*].spec.suspend}'";
     assert_eq!(new.shell(jobs)?.trim(), "true true true");
     assert!(!has_files(&new.shell("photos; notes")?));
+    let bucket = bucket.replace(" ID ", " $(ls $work/offsite/snapshots) ");
     new.shell(&format!(
-        "{bucket}\n{read_bucket}\nawait velero backup get monday"
+        "{list}\n{bucket}\n{read_bucket}\nawait velero backup get monday"
     ))?;
     new.restore_the_namespace()?;
     assert_eq!(new.shell("photos; notes")?, before);

@@ -46,10 +46,11 @@ push() {
 # The objects of a file of deploy/cluster.
 objects() { kubectl create --dry-run=client -o json -f "$parts/$1"; } # FILE
 
-# Velero as its client installs it, with the policy, the Schedule and the bucket of the part.
+# Velero as its client installs it, with the policy, the Schedule and the bucket of the part in the clone.
 velero_part() {
   local values
-  values=$(objects velero/release.yaml | jq 'select(.kind == "HelmRelease" and .metadata.name == "velero").spec.values')
+  values=$(kubectl create --dry-run=client -o json -f parts/velero/release.yaml |
+    jq 'select(.kind == "HelmRelease" and .metadata.name == "velero").spec.values')
   velero install --image localhost/velero:1 --plugins localhost/velero:1 --provider aws --secret-file /etc/hostname --use-node-agent \
     --use-volume-snapshots=false --velero-pod-cpu-request 10m --dry-run -o json --bucket velero --backup-location-config \
     "$(jq -r '.configuration.backupStorageLocation[0].config | to_entries | map("\(.key)=\(.value)") | join(",")' <<<"$values")" |
@@ -58,6 +59,8 @@ velero_part() {
         .containers[0].env += [{name: "AWS_EC2_METADATA_DISABLED", value: "true"}, {name: "HOME", value: "/tmp"}]
         | (.volumes[].secret | objects).secretName = "minio"
         | .initContainers[]?.command = ["cp", "/plugins/velero-plugin-for-aws", "/target"])
+      | (.items[] | select(.kind == "BackupStorageLocation")).spec.accessMode =
+        ($values.configuration.backupStorageLocation[0].accessMode // "ReadWrite")
       | .items += [
         {apiVersion: "v1", kind: "ConfigMap", metadata: {name: "velero-volumes", namespace: "velero"}, data: $values.configMaps.volumes.data},
         {apiVersion: "velero.io/v1", kind: "Schedule", metadata: {name: "nightly", namespace: "velero"},
@@ -70,16 +73,16 @@ first_commit() {
   cd "$work/home" || return
   cp -r "$repository/." .
   cp -r "$GJALLARHORN_SEALED_SECRETS/sealed-secrets" charts/
-  cp -r "$parts"/{sealed-secrets.yaml,storage.yaml,velero.yaml,offsite} parts/
-  sed 's/, {name: gjallarhorn}//' "$parts/offsite.yaml" >parts/offsite.yaml
+  cp -r "$parts"/{sealed-secrets.yaml,storage.yaml,velero.yaml,offsite.yaml,offsite} parts/
   sed -i 's/, rsync-secret.yaml//' parts/offsite/kustomization.yaml
+  cp "$parts/velero/release.yaml" parts/velero/
+  echo 'resources: [minio.yaml, velero.yaml, secret.yaml]' >parts/velero/kustomization.yaml
   velero_part >parts/velero/velero.yaml
   mkdir parts/storage
   objects storage/release.yaml | jq -s '{apiVersion: "v1", kind: "List", items: [
     (.[] | select(.kind == "StorageClass") | del(.allowedTopologies)),
     {apiVersion: "storage.k8s.io/v1", kind: "StorageClass", provisioner: "openebs.io/local", volumeBindingMode: "WaitForFirstConsumer",
-     metadata: {name: "openebs-hostpath", annotations: {"storageclass.kubernetes.io/is-default-class": "true"}}},
-    {apiVersion: "v1", kind: "Namespace", metadata: {name: "gjallarhorn"}}]}' >parts/storage/classes.yaml
+     metadata: {name: "openebs-hostpath", annotations: {"storageclass.kubernetes.io/is-default-class": "true"}}}]}' >parts/storage/classes.yaml
   push
   await kubectl -n kube-system rollout status deployment/sealed-secrets-controller
 }
