@@ -8,6 +8,7 @@
 
 mod cluster;
 mod drill;
+mod jobs;
 mod kopia;
 pub(crate) mod kubernetes;
 mod minio;
@@ -96,17 +97,16 @@ impl Photos {
             .env("RESTIC_CACHE_DIR", self.path("cache"))
     }
 
-    /// Runs documented commands as they stand there, with this repository and its file.
+    /// Restores the cat as the manual says, and compares it.
+    fn restore(&self) -> Result<()> {
+        let cat = self.path("photos/cat.jpg").display().to_string();
+        let steps = restic_steps("REPOSITORY", &cat, "~/restored")?;
+        self.run(&format!("{steps}\ncmp {cat} ~/restored{cat}"))
+    }
+
+    /// Runs documented commands as they stand there, with this repository.
     fn run(&self, commands: &str) -> Result<()> {
-        let script = commands.replace(
-            "/path/to/FILE",
-            &self.path("photos/cat.jpg").display().to_string(),
-        );
-        let script = script.replace("REPOSITORY", &self.path("repository").display().to_string());
-        let script = script.replace(
-            "/tmp/restored",
-            &self.path("restored").display().to_string(),
-        );
+        let script = commands.replace("REPOSITORY", &self.path("repository").display().to_string());
         let path = format!(
             "{}:{}",
             cache().join("restic-trixie").display(),
@@ -128,6 +128,27 @@ fn documented(page: &str, section: &str) -> Result<String> {
     Ok(runbook::section(&page, section)
         .with_context(|| format!("no commands in {section}"))?
         .join("\n"))
+}
+
+/// The manual's steps for a file of odin. The reader takes the first snapshot that `find` names.
+fn restic_steps(repository: &str, file: &str, target: &str) -> Result<String> {
+    let page = fs::read_to_string(checkout().join(RESTORE))?;
+    let blocks = runbook::blocks(&page, "## Restore from a backup of restic");
+    let (find, restore) = blocks.split_first().context("no commands for restic")?;
+    let steps = format!(
+        "found=$({find})
+         id=$(echo \"$found\" | awk '/^Found matching entries/ {{ print $6; exit }}')
+         {}",
+        restore.concat()
+    );
+    let (_, name) = file.rsplit_once('/').context("no path")?;
+    Ok(steps
+        .replace("/tmp/restored", target)
+        .replace("/path/to/FILE", file)
+        .replace(" FILE", &format!(" {name}"))
+        .replace(" HOST ", " odin ")
+        .replace(" ID ", " $id ")
+        .replace("REPOSITORY", repository))
 }
 
 #[test]
@@ -161,12 +182,7 @@ fn a_backup_that_stops_is_reported_and_a_file_can_be_restored() -> Result<()> {
         assert_eq!(line::check_line("backup", first), [""; 0]);
     }
 
-    photos.run(&documented(RESTORE, "## Restore from a backup of restic")?)?;
-    let restored = photos
-        .path("restored")
-        .join(photos.path("photos/cat.jpg").strip_prefix("/")?);
-    assert_eq!(fs::read_to_string(restored)?, "a cat");
-    Ok(())
+    photos.restore()
 }
 
 #[test]
@@ -242,15 +258,14 @@ fn a_damaged_snapshot_is_removed_as_its_runbook_says() -> Result<()> {
     // Another machine, which restores after this one has died, has no copy of it.
     fs::remove_dir_all(photos.path("cache"))?;
 
-    let restore = documented(RESTORE, "## Restore from a backup of restic")?;
-    let error = photos.run(&restore).unwrap_err().to_string();
-    assert!(error.contains("failed to find snapshot"), "{error}");
+    photos.restore()?;
+    assert!(photos.restic(&["check"]).is_err());
     let commands = documented(
         "rules/runbooks/BackupDamaged.md",
         "## Remove a damaged snapshot",
     )?;
     photos.run(&commands.replace("ID", &newest.file_name().to_string_lossy()))?;
-    photos.run(&restore)
+    photos.restore()
 }
 
 #[test]
@@ -273,7 +288,7 @@ fn a_repository_without_its_packs_rings_until_it_is_repaired_as_its_runbook_says
     world.phone("its end", |message| {
         message.id == damaged.id && message.content().starts_with('✅')
     })?;
-    photos.run(&documented(RESTORE, "## Restore from a backup of restic")?)
+    photos.restore()
 }
 
 #[test]
