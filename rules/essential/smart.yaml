@@ -415,7 +415,7 @@ groups:
       condition: smart_disk_failing == 1
       description: |-
         Disks that report this often stop within days or weeks.{{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
-        {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }} ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }} Its full report: `sudo smartctl -a {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}`.
+        {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }} ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }} Its report: `sudo smartctl -iHA {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}`.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{ stripPort $labels.instance }}: disk ({{ $its := printf "instance=%q,serial=%q" $labels.instance $labels.serial }}{{ $name := $labels.name -}}
@@ -458,9 +458,13 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Check the backup, then test the disk ({{ $its := printf "instance=%q,serial=%q" $labels.instance $labels.serial }}{{ $name := $labels.name -}}
+        {{ if query (printf `smart_disk_info{instance=%q,serial=%q,medium="nvme",device=~"sd.*"}` $labels.instance $labels.serial) }}Check the backup of the disk ({{ $its := printf "instance=%q,serial=%q" $labels.instance $labels.serial }}{{ $name := $labels.name -}}
         {{ range query (printf `topk(1, zfs_disk_info{%s} or zfs_disk_info{slot=~".*-usb.*"} and on (instance, device) smart_disk_info{%s} or on () last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its) -}}
-        {{ with .Labels.bay }}{{ $name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name) }}{{ end }}{{ end }}{{ $name }}) overnight: `sudo smartctl -t long {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}`. If the test fails or the count grows, {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+        {{ with .Labels.bay }}{{ $name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name) }}{{ end }}{{ end }}{{ $name }}). If the count grows,
+        {{- else }}Check the backup, then test the disk ({{ $its := printf "instance=%q,serial=%q" $labels.instance $labels.serial }}{{ $name := $labels.name -}}
+        {{ range query (printf `topk(1, zfs_disk_info{%s} or zfs_disk_info{slot=~".*-usb.*"} and on (instance, device) smart_disk_info{%s} or on () last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its) -}}
+        {{ with .Labels.bay }}{{ $name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name) }}{{ end }}{{ end }}{{ $name }}) overnight: `sudo smartctl -t long {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}`. If the test fails or the count grows,
+        {{- end }} {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
         {{ (first .).Labels.steps }}{{ else }}run `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
         {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}

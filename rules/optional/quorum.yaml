@@ -603,7 +603,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
       condition: quorum_store_corrupt_files > 0
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

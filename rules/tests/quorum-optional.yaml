@@ -304,7 +304,7 @@ tests:
               summary: "pi-1: dqlite found 1 corrupt file and repaired the datastore. Check the disk"
               over: "pi-1: corrupt datastore files alert cleared"
               action: >-
-                Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*`
+                Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*`
                 files.
               description: >-
                 dqlite renamed the damaged file and copied its content from another node. The disk may do it again.

@@ -23,7 +23,7 @@ tests:
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
-              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
+              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
       - {alertname: SmartDiskFailing, eval_time: 15m, exp_alerts: []}
@@ -51,7 +51,7 @@ tests:
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
-              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
+              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
           - exp_labels: {job: "gjallarhorn-exporter", instance: "odin:19134", severity: "warning", serial: "WD-0002", name: "serial …0002", pool: "tank", vdev: "mirror-0/b"}
@@ -60,7 +60,7 @@ tests:
               summary: "odin: disk (serial …0002) in pool tank failed its self-test. Replace it"
               over: "odin: disk (serial …0002) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup of the disk (serial …0002). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
-              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sdb`."
+              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its report: `sudo smartctl -iHA /dev/sdb`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
@@ -82,7 +82,7 @@ tests:
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
-              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sda`."
+              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
@@ -103,7 +103,7 @@ tests:
               summary: "odin: disk (serial …K7PZ) reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ), failing disk alert cleared"
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then copy what is on it to a new disk."
-              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sda`."
+              description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
@@ -146,6 +146,26 @@ tests:
               description: "Data was damaged between the disk and its controller. A new disk would not help. Model: WD40EFRX."
               condition: 'smart_disk_errors_new{kind="cable"} >= 2'
               runbook_url: "/runbooks/SmartCableErrors"
+
+  - name: nobody is told to start a self-test of an NVMe disk on USB
+    interval: 1m
+    input_series:
+      - {series: 'smart_disk_info{job="gjallarhorn-exporter",instance="pi:19134",serial="K7PZ",name="serial …K7PZ",device="sda",medium="nvme",smartctl="/dev/sda"}', values: 1x20}
+      - {series: 'smart_disk_errors_new{job="gjallarhorn-exporter",instance="pi:19134",serial="K7PZ",kind="media"}', values: 2x20}
+      - {series: 'smart_disk_errors{job="gjallarhorn-exporter",instance="pi:19134",serial="K7PZ",kind="media"}', values: 2x20}
+    alert_rule_test:
+      - alertname: SmartErrorsGrowing
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {job: "gjallarhorn-exporter", instance: "pi:19134", severity: "warning", serial: "K7PZ", name: "serial …K7PZ"}
+            exp_annotations:
+              evidence: "fault 300 300 SmartErrorsGrowing/warning/gjallarhorn-exporter/pi:19134/K7PZ\ninterval 60"
+              summary: "pi: disk (serial …K7PZ) has 2 new media errors. Plan a new disk"
+              over: "pi: disk (serial …K7PZ), media errors alert cleared"
+              action: "Check the backup of the disk (serial …K7PZ). If the count grows, copy what is on it to a new disk."
+              description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 2 media."
+              condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
+              runbook_url: "/runbooks/SmartErrorsGrowing"
 
   - name: a disk is already dying at the installation
     interval: 1m
@@ -299,7 +319,7 @@ tests:
               summary: "odin: disk (bay 5, serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (bay 5, serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup of the disk (bay 5, serial …K7PZ). Then copy what is on it to a new disk."
-              description: "Disks that report this often stop within days or weeks. Its full report: `sudo smartctl -a /dev/sda`."
+              description: "Disks that report this often stop within days or weeks. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
@@ -320,7 +340,7 @@ tests:
               summary: "odin: disk (bay 5, serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (bay 5, serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup of the disk (bay 5, serial …K7PZ). Then copy what is on it to a new disk."
-              description: "Disks that report this often stop within days or weeks. Its full report: `sudo smartctl -a /dev/sda`."
+              description: "Disks that report this often stop within days or weeks. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
@@ -341,6 +361,6 @@ tests:
               summary: "odin: disk (bay dock, serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (bay dock, serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup of the disk (bay dock, serial …K7PZ). Then copy what is on it to a new disk."
-              description: "Disks that report this often stop within days or weeks. Its full report: `sudo smartctl -a /dev/sda`."
+              description: "Disks that report this often stop within days or weeks. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"

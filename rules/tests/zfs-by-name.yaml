@@ -210,7 +210,7 @@ tests:
               summary: "odin: disk (bay 3, serial …K7PZ) in pool tank has 35 errors. Check its cable and SMART"
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `sudo smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `sudo zpool clear tank` and `sudo zpool
+                Find the cause: `sudo smartctl -iHA /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `sudo zpool clear tank` and `sudo zpool
                 scrub tank`. If it is the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where
                 NEW is the new disk.
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."
@@ -224,7 +224,7 @@ tests:
               evidence: "fault 480 480 ZfsDiskSlow/warning/gjallarhorn-exporter/odin/tank/mirror-0/sda\ninterval 60"
               summary: "odin: disk (bay 3, serial …K7PZ) in pool tank is very slow to answer. Check its cable and SMART"
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, slow disk alert cleared"
-              action: "Find the cause: `sudo smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0` and `sudo dmesg -T | tail -50`. If it is the disk (bay 3, serial …K7PZ), replace it before it fails: `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
+              action: "Find the cause: `sudo smartctl -iHA /dev/disk/by-path/pci-0000:00:17.0-ata-3.0` and `sudo dmesg -T | tail -50`. If it is the disk (bay 3, serial …K7PZ), replace it before it fails: `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) had 2 slow requests within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool."
               condition: 'increase(zfs_vdev_slow_ios_total[1h]) > 0'
               runbook_url: /runbooks/ZfsDiskSlow
@@ -281,7 +281,7 @@ tests:
               summary: "odin: disk (bay 3, serial …K7PZ) in pool tank has 35 errors. ZFS calls it DEGRADED"
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `sudo smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `sudo zpool clear tank` and `sudo zpool
+                Find the cause: `sudo smartctl -iHA /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `sudo zpool clear tank` and `sudo zpool
                 scrub tank`. If it is the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where
                 NEW is the new disk.
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."

@@ -76,7 +76,7 @@ tests:
               <<: &errors
                 over: "odin: disk …1234 in pool tank, errors alert cleared"
                 action: >-
-                  Find the cause: `sudo smartctl -a DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk:
+                  Find the cause: `sudo smartctl -iHA DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk:
                   `sudo zpool replace tank OLD NEW`.
                 description: >-
                   Disk ata-WDC_WD40EFRX_WD-WCC7K0AB1234 (mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234) has had read, write or
@@ -130,7 +130,7 @@ tests:
               summary: "odin: disk sda in pool tank has 1 error. Check its cable and SMART"
               over: "odin: disk sda in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `sudo smartctl -a DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk: `sudo zpool
+                Find the cause: `sudo smartctl -iHA DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk: `sudo zpool
                 replace tank OLD NEW`.
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared.

@@ -30,7 +30,7 @@ tests:
               summary: "odin: disk …0003 in pool tank is very slow to answer. Check its cable and SMART"
               over: "odin: disk …0003 in pool tank, slow disk alert cleared"
               action: >-
-                Find the cause: `sudo smartctl -a DISK` and `sudo dmesg -T | tail -50`. If it is the disk, replace it before it fails:
+                Find the cause: `sudo smartctl -iHA DISK` and `sudo dmesg -T | tail -50`. If it is the disk, replace it before it fails:
                 `sudo zpool replace tank OLD NEW`.
               description: >-
                 Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) had 2 slow requests within the last hour: it took over

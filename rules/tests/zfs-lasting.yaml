@@ -81,7 +81,7 @@ tests:
               evidence: "fault 660 660 ZfsDeviceErrors/warning/gjallarhorn-exporter/odin/tank/mirror-0/b\ninterval 60"
               summary: "odin: disk (serial …1K1Q) in pool tank has 1 error. Check its cable and SMART"
               over: "odin: disk (serial …1K1Q) in pool tank, errors alert cleared"
-              action: "Find the cause: `sudo smartctl -a DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk (serial …1K1Q): first copy the partitions."
+              action: "Find the cause: `sudo smartctl -iHA DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk (serial …1K1Q): first copy the partitions."
               description: "The disk (serial ZA101K1Q, guid 8) has had read, write or checksum errors that `zpool status` no longer shows. ZFS repaired what it could from the other disks."
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
               runbook_url: /runbooks/ZfsDeviceErrors

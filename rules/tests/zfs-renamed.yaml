@@ -65,7 +65,7 @@ tests:
               summary: "odin: disk sda in pool tank has 60 errors. ZFS calls it DEGRADED"
               over: "odin: disk sda in pool tank, errors alert cleared"
               action: >-
-                Find the cause: `sudo smartctl -a DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk: `sudo zpool
+                Find the cause: `sudo smartctl -iHA DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk: `sudo zpool
                 replace tank OLD NEW`.
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired

@@ -153,7 +153,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
       over: '{{ stripPort $labels.instance }}: corrupt datastore files alert cleared'
       runbook_url: /runbooks/StoreCorrupt

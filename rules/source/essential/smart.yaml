@@ -44,6 +44,9 @@ groups:
         {{ stripPort $labels.instance }}: disk (${name}){{ with $labels.pool }} in pool {{ . }}{{ end }}
       smartctl: >-
         {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}
+      # To start a self-test, smartctl reads their log. That resets some USB bridges to NVMe.
+      is_usb_nvme: >-
+        query (printf `smart_disk_info{instance=%q,serial=%q,medium="nvme",device=~"sd.*"}` $labels.instance $labels.serial)
       replace: >-
         {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
@@ -101,7 +104,7 @@ groups:
           over: ${disk}, failing disk alert cleared
           action: Check that there is a good backup of the disk (${name}). Then ${replace}.
           description: >-
-            Disks that report this often stop within days or weeks.${about} Its full report: `sudo smartctl -a ${smartctl}`.
+            Disks that report this often stop within days or weeks.${about} Its report: `sudo smartctl -iHA ${smartctl}`.
           runbook_url: /runbooks/SmartDiskFailing
 
       - alert: SmartDiskGone
@@ -166,7 +169,9 @@ groups:
             {{- if ne $value 1.0 }}s{{ end }}. Plan a new disk
           over: ${disk}, media errors alert cleared
           action: >-
-            Check the backup, then test the disk (${name}) overnight: `sudo smartctl -t long ${smartctl}`. If the test fails or the count grows, ${replace}.
+            {{ if ${is_usb_nvme} }}Check the backup of the disk (${name}). If the count grows,
+            {{- else }}Check the backup, then test the disk (${name}) overnight: `sudo smartctl -t long ${smartctl}`. If the test fails or the count grows,
+            {{- end }} ${replace}.
           description: >-
             The disk cannot read some sectors, or has counted new errors within three days
             {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}

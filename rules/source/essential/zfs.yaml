@@ -128,7 +128,7 @@ groups:
       disk_name: >-
         {{ range $info }} ({{ .Labels.name }}){{ end }}
       smartctl: >-
-        `sudo smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
+        `sudo smartctl -iHA {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
       # How the disk that is the dot is replaced.
       steps: >-
         {{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}

@@ -263,7 +263,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: corrupt datastore files alert cleared
           action: >-
-            Check the disk: `sudo smartctl -a DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
+            Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
           description: >-
             dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
           runbook_url: /runbooks/StoreCorrupt
