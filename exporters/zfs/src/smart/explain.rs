@@ -78,7 +78,7 @@ fn disk(disk: &Disk, now: u64, out: &mut String) {
         .map(String::as_str);
     line(
         "is",
-        &format!("{} (sudo smartctl -a {})", listed(about), disk.arguments),
+        &format!("{} (sudo smartctl -iHA {})", listed(about), disk.arguments),
         out,
     );
     let read = disk

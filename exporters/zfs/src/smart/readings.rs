@@ -135,11 +135,17 @@ impl Readings {
     pub fn parse(bytes: &[u8]) -> Result<Readings, Failure> {
         let failure = |kind| Failure::new(kind, "read", format!("/{FILE}"));
         let malformed = |error| failure(FailureKind::Malformed).because(error);
-        match serde_json::from_slice(bytes).map_err(malformed)? {
-            Version { version: VERSION } => serde_json::from_slice(bytes).map_err(malformed),
-            _ => Err(failure(FailureKind::Unsupported)
-                .because("a newer version wrote it. Install that version again, or delete it")),
+        let Version { version } = serde_json::from_slice(bytes).map_err(malformed)?;
+        if version != VERSION {
+            return Err(failure(FailureKind::Unsupported)
+                .because("a newer version wrote it. Install that version again, or delete it"));
         }
+
+        let mut readings: Readings = serde_json::from_slice(bytes).map_err(malformed)?;
+        for disk in readings.disks.iter_mut().chain(&mut readings.gone) {
+            disk.forget_empty_answer();
+        }
+        Ok(readings)
     }
 
     /// Reads the file of the host below `root`, however old it is. Blocks.
@@ -186,6 +192,19 @@ pub(super) fn boot(root: &Root) -> Option<String> {
 }
 
 impl Disk {
+    /// Releases up to 0.6.0 stored an answer without data as a reading. Such a disk was never read.
+    fn forget_empty_answer(&mut self) {
+        if parse::answer(&self.output).reading != Err(Unread::Empty) {
+            return;
+        }
+        (self.read, self.answered, self.medium) = (None, None, None);
+        self.output.clear();
+        self.errors.remove(Errors::Media.word());
+        if self.state == State::Read {
+            (self.state, self.why) = (State::Idle, Unread::Empty.to_string());
+        }
+    }
+
     /// The last reading; `None` if it has none, and nothing is wrong with that.
     ///
     /// # Errors
@@ -203,7 +222,7 @@ impl Disk {
                 let malformed = |unread: Unread| failure(FailureKind::Malformed).because(unread);
                 let mut reading = parse::answer(&self.output).reading.map_err(malformed)?;
                 // A failure stays when a later answer lacks its log or table.
-                if self.has_failed_test {
+                if reading.has_failed_test.unwrap_or(self.has_failed_test) {
                     reading.problems.insert(Problem::SelfTest);
                 }
                 if self.has_failed_attribute {

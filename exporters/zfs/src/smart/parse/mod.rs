@@ -65,6 +65,8 @@ pub struct Answer {
     pub medium: Option<Medium>,
     /// Whether it speaks SCSI, so that it can have two paths.
     pub is_scsi: bool,
+    /// Whether smartctl has spoken NVMe to a USB bridge, whatever is behind that.
+    pub(super) is_usb_nvme: bool,
     /// Its health, or why there is none.
     pub reading: Result<Reading, Unread>,
 }
@@ -101,6 +103,9 @@ pub enum Unread {
     /// The device has no SMART.
     #[error("it has no SMART")]
     Unsupported,
+    /// smartctl says "passed", but the disk or its bridge has sent nothing that shows it.
+    #[error("it answers without data")]
+    Empty,
     /// smartctl has failed, with this message.
     #[error("{0}")]
     Failed(String),
@@ -152,21 +157,26 @@ pub fn answer(text: &str) -> Answer {
     let medium = output
         .rotation_rate
         .map(|rate| if rate == 0 { Medium::Ssd } else { Medium::Hdd });
+    let model = output
+        .model_name
+        .as_deref()
+        .or(output.scsi_model_name.as_deref())
+        .and_then(printable);
+    // Without a model, the protocol is only what smartctl has tried.
+    let is_nvme = protocol == Some("NVMe") && (model.is_some() || !output.is_usb_nvme());
     Answer {
         serial: output.serial_number.as_deref().and_then(printable),
-        model: output
-            .model_name
-            .as_deref()
-            .or(output.scsi_model_name.as_deref())
-            .and_then(printable),
-        medium: if protocol == Some("NVMe") {
-            Some(Medium::Nvme)
-        } else {
-            medium
-        },
+        model,
+        medium: if is_nvme { Some(Medium::Nvme) } else { medium },
         is_scsi: protocol == Some("SCSI"),
+        is_usb_nvme: output.is_usb_nvme(),
         reading: reading(&output, protocol),
     }
+}
+
+/// Whether this value of the option `-d` is for NVMe behind a USB bridge, such as `sntjmicron`.
+pub(super) fn is_nvme_bridge(kind: &str) -> bool {
+    kind.starts_with("snt")
 }
 
 /// Whether the same output has a failing attribute; `None` if it cannot show that.
@@ -192,6 +202,7 @@ impl From<Unread> for Answer {
             model: None,
             medium: None,
             is_scsi: false,
+            is_usb_nvme: false,
             reading: Err(unread),
         }
     }
@@ -237,11 +248,29 @@ fn reading(output: &Output, protocol: Option<&str>) -> Result<Reading, Unread> {
         .as_ref()
         .and_then(|time| time.hours)
         .filter(|hours| *hours < 1_000_000);
-    Ok(Reading {
+    let reading = Reading {
         temperature: temperature.and_then(|celsius| celsius.try_into().ok()),
         hours,
         ..own
-    })
+    };
+
+    let nothing = Reading {
+        has_failed_test: reading.has_failed_test.filter(|has_failed| !has_failed),
+        ..Reading::default()
+    };
+    if reading == nothing && cannot_fail(output) {
+        return Err(Unread::Empty);
+    }
+    Ok(reading)
+}
+
+/// Whether smartctl would say "passed" of any disk: it judges by attributes and has none, or a SCSI
+/// disk has its warnings switched off.
+fn cannot_fail(output: &Output) -> bool {
+    let attributes = output.ata_smart_attributes.as_ref();
+    let support = output.smart_support.as_ref();
+    output.says("based on an Attribute check") && attributes.is_none_or(|all| all.table.is_empty())
+        || support.is_some_and(|support| support.enabled == Some(false))
 }
 
 /// Why the output has no assessment of the disk.

@@ -58,6 +58,13 @@ impl Output {
             .chain(unparsed.filter_map(|(_, line)| line.as_str()))
     }
 
+    /// Whether smartctl has spoken NVMe to a USB bridge.
+    pub(super) fn is_usb_nvme(&self) -> bool {
+        let device = self.device.as_ref();
+        device
+            .is_some_and(|device| device.protocol == "NVMe" && super::is_nvme_bridge(&device.kind))
+    }
+
     pub(super) fn says(&self, words: &str) -> bool {
         self.lines().any(|line| line.contains(words))
     }
@@ -207,6 +214,8 @@ pub(super) struct NvmeHealth {
     pub(super) percentage_used: u8,
     /// 128 bits.
     pub(super) media_errors: Number,
+    pub(super) host_reads: Option<Number>,
+    pub(super) temperature: Option<i32>,
 }
 
 #[derive(Deserialize)]

@@ -1,12 +1,13 @@
 //! Tests of the role with a made-up sysfs and a fake smartctl. Its answers are those in
-//! `fixtures/smart`, which smartctl wrote for disks of QEMU, changed as the source of smartmontools
-//! says.
+//! `fixtures/smart`, which smartctl wrote for disks of QEMU and for a stand-in for USB bridges,
+//! changed as the source of smartmontools says.
 
 mod finding;
 mod gone;
 mod pages;
 mod parsing;
 mod sleeping;
+mod usb;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -94,9 +95,28 @@ struct Fake {
     hides_mode: Option<&'static str>,
     /// The type without which smartctl does not know its bridge.
     needs_type: Option<&'static str>,
+    /// The output if smartctl speaks NVMe to its USB bridge, which it does without `-d sat`.
+    as_nvme: Option<String>,
     /// How often it was woken, and how often smartctl was run for it.
     woken: usize,
     asked: usize,
+    /// The arguments of each of these runs.
+    lines: Vec<String>,
+}
+
+/// The output for an ATA or SCSI disk, without the logs that `line` does not ask for.
+fn with_logs_of(line: &str, output: &str) -> String {
+    let Ok(Value::Object(mut keys)) = serde_json::from_str(output) else {
+        return output.to_owned();
+    };
+    for (option, log) in [
+        ("-l selftest", "_self_test_"),
+        ("-l error", "ata_smart_error_log"),
+        ("-l error", "scsi_error_counter_log"),
+    ] {
+        keys.retain(|key, _| line.contains(option) || !key.contains(log));
+    }
+    Value::Object(keys).to_string()
 }
 
 /// A host.
@@ -243,7 +263,22 @@ impl Tools for Machine {
                 name
             })
             .unwrap();
+        let line = arguments.join(" ");
         disk.asked += 1;
+        disk.lines.push(line.clone());
+
+        // smartctl ignores `-n` for NVMe. A JMS583 hangs on the request for the log of self-tests,
+        // until the kernel resets it (issue 256 of smartmontools).
+        if let Some(output) = &disk.as_nvme
+            && option("-d") != Some("sat")
+        {
+            let options = ["selftest", "error", "-a", "-x", "-t"];
+            if arguments.iter().any(|word| options.contains(word)) {
+                return Err("smartctl gave no answer within 60 s".to_owned());
+            }
+            return Ok(output.clone());
+        }
+
         Ok(match (option("-n"), disk.hides_mode) {
             (Some("standby,3,5"), _) if version < [7, 3] => {
                 refusal(1, "=======> INVALID ARGUMENT TO -n: standby,3,5")
@@ -269,7 +304,7 @@ impl Tools for Machine {
             }
             _ => {
                 disk.woken += usize::from(std::mem::take(&mut disk.is_asleep));
-                disk.output.clone()
+                with_logs_of(&line, &disk.output)
             }
         })
     }

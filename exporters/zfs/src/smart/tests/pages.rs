@@ -224,14 +224,14 @@ fn the_explanation_has_every_disk() {
     let expected = "The timer ran 0 s ago (/var/lib/gjallarhorn-smart/disks.json).
 
 Disk serial …K7PZ
-  is          QEMU HARDDISK, WD-K7PZ (sudo smartctl -a /dev/sda)
+  is          QEMU HARDDISK, WD-K7PZ (sudo smartctl -iHA /dev/sda)
   read        10 min ago; it was not used since then, and is left alone so that it can sleep
   health      UNREADABLE SECTORS
   errors      3 reallocated, 10 pending (8 NEW)
   condition   31 °C, 1 hours of power
 
 Disk serial …0002
-  is          QEMU QEMU HARDDISK, RIGPERC0002 (sudo smartctl -a /dev/sdb)
+  is          QEMU QEMU HARDDISK, RIGPERC0002 (sudo smartctl -iHA /dev/sdb)
   read        never; it has no SMART
 ";
     assert_eq!(machine.explain(), expected);

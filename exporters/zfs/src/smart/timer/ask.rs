@@ -9,20 +9,14 @@ use crate::smart::config::{Config, DiskKey};
 use crate::smart::parse::{self, Answer, Scan, Unread};
 use crate::smart::readings::{Disk, State};
 
-/// Identity, assessment, attributes and logs. With `u`, the JSON has the lines that have no field,
+/// Identity, assessment, attributes and wear. With `u`, the JSON has the lines that have no field,
 /// such as most errors and the warning of a wrong checksum.
-const READ: [&str; 10] = [
-    "--json=cu",
-    "-i",
-    "-H",
-    "-A",
-    "-l",
-    "error",
-    "-l",
-    "selftest",
-    "-l",
-    "ssd",
-];
+const READ: [&str; 6] = ["--json=cu", "-i", "-H", "-A", "-l", "ssd"];
+/// Not for an NVMe disk on USB. The request for its self-tests resets some bridges, and others
+/// answer with random entries (issues 256 and 648 of smartmontools).
+const LOGS: [&str; 4] = ["-l", "error", "-l", "selftest"];
+/// The type of nearly all bridges to SATA.
+const SAT: &str = "sat";
 /// Ends before any command that would wake the disk: if it is in standby, and also if it does not
 /// tell.
 const UNLESS_ASLEEP: [&str; 2] = ["-n", "standby,3,5"];
@@ -55,6 +49,44 @@ pub(super) enum Outcome {
     Left(State, String),
     /// The answer, the output that it was parsed from, and the option `-d`.
     Asked(Box<Answer>, String, Option<String>),
+}
+
+impl Outcome {
+    /// Whether an ATA or SCSI disk has answered.
+    fn may_give_logs(&self) -> bool {
+        let Outcome::Asked(answer, ..) = self else {
+            return false;
+        };
+        !answer.is_usb_nvme && matches!(answer.reading, Ok(_) | Err(Unread::Empty))
+    }
+
+    /// Whether `disk` has answered, or is asleep.
+    fn is_still(&self, disk: &Disk) -> bool {
+        let Outcome::Asked(answer, ..) = self else {
+            return false;
+        };
+        answer.reading == Err(Unread::Asleep) || answer.serial.as_ref() == Some(&disk.serial)
+    }
+
+    /// Whether this second try tells more than a first one that has found no NVMe disk.
+    fn shows_sata(&self, read_before: Option<&Disk>) -> bool {
+        // An NVMe disk that has died must not pass for one that is idle or asleep.
+        if read_before.is_some_and(|disk| disk.medium == Some(Medium::Nvme)) {
+            return matches!(self, Outcome::Asked(answer, ..) if answer.reading.is_ok());
+        }
+        match self {
+            Outcome::Asked(answer, ..) if read_before.is_none() => {
+                answer.serial.is_some() || answer.reading == Err(Unread::Asleep)
+            }
+            _ => true,
+        }
+    }
+}
+
+/// Whether it may be a hard disk. `told` is what it has said of itself.
+fn can_sleep(told: Option<Medium>, device: &Device) -> bool {
+    told.or(device.identity.medium)
+        .is_none_or(|medium| medium == Medium::Hdd)
 }
 
 /// Whether the configuration means this disk by `key`. `known` is what an earlier run has stored
@@ -98,28 +130,55 @@ impl Run<'_> {
                 .wake
                 .iter()
                 .any(|key| is_named(key, device, known));
-        let medium = known
-            .and_then(|disk| disk.medium)
-            .or(device.identity.medium);
-        let may_sleep = !may_wake && medium.is_none_or(|medium| medium == Medium::Hdd);
         if device.is_suspended && !may_wake {
             return Outcome::Left(State::Asleep, "the kernel has suspended it".to_owned());
         }
-        // The type in the configuration may be new.
-        let known = known.filter(|disk| named.is_none() || disk.kind.as_deref() == kind);
+
+        let medium = known.and_then(|disk| disk.medium);
+        let may_sleep = !may_wake && can_sleep(medium, device);
+        // A new type in the configuration may help with a disk that was never read.
+        let known = known
+            .filter(|disk| named.is_none() || disk.read.is_some() || disk.kind.as_deref() == kind);
         if let Some(left) = known.and_then(|disk| self.reason_to_leave(device, disk, may_sleep)) {
             return left;
         }
-        match self.read(device, kind, may_sleep) {
-            // Nearly all bridges speak SAT, and udev has sent the same kind of command to this one
-            // when it was connected.
-            Outcome::Asked(answer, ..)
-                if answer.reading == Err(Unread::UnknownBridge) && !device.is_removable =>
-            {
-                self.read(device, Some("sat"), may_sleep)
+
+        // An enclosure that had an NVMe disk may have a hard disk now.
+        let sata_may_sleep =
+            !may_wake && can_sleep(medium.filter(|medium| *medium != Medium::Nvme), device);
+        let read_before = known.filter(|disk| disk.read.is_some());
+
+        // A disk that has needed the second try gets it first: some bridges to SATA take a command
+        // for NVMe as one to reset the disk.
+        let mut as_sata = None;
+        if let Some(disk) = read_before
+            && kind.is_none()
+            && disk.kind.as_deref() == Some(SAT)
+        {
+            let outcome = self.read(device, Some(SAT), sata_may_sleep);
+            if outcome.is_still(disk) {
+                return outcome;
             }
-            outcome => outcome,
+            as_sata = Some(outcome);
         }
+
+        let first = self.read(device, kind, may_sleep);
+        let Outcome::Asked(answer, ..) = &first else {
+            return first;
+        };
+        let is_unknown = answer.reading == Err(Unread::UnknownBridge);
+        // smartctl always speaks NVMe to an enclosure that takes both kinds of disk.
+        let lacks_nvme = answer.is_usb_nvme && answer.model.is_none();
+        // udev has sent a command of SAT to each bridge when it was connected, but not to a stick.
+        if !(is_unknown || lacks_nvme) || device.is_removable {
+            return first;
+        }
+
+        let second = as_sata.unwrap_or_else(|| self.read(device, Some(SAT), sata_may_sleep));
+        if lacks_nvme && !second.shows_sata(read_before) {
+            return first;
+        }
+        second
     }
 
     fn reason_to_leave(&self, device: &Device, known: &Disk, may_sleep: bool) -> Option<Outcome> {
@@ -174,7 +233,19 @@ impl Run<'_> {
         })
     }
 
+    /// Asks for all that the disk can tell without harm.
     fn smartctl(&self, device: &Device, kind: Option<&str>, options: &[&str]) -> Outcome {
+        // Only an answer of this run shows what is in an enclosure.
+        if device.is_usb || kind.is_some_and(parse::is_nvme_bridge) {
+            let outcome = self.once(device, kind, options);
+            if !outcome.may_give_logs() {
+                return outcome;
+            }
+        }
+        self.once(device, kind, &[&LOGS, options].concat())
+    }
+
+    fn once(&self, device: &Device, kind: Option<&str>, options: &[&str]) -> Outcome {
         let typed = kind.into_iter().flat_map(|kind| ["-d", kind]);
         let arguments: Vec<&str> = READ
             .iter()

@@ -29,6 +29,8 @@ pub(super) struct Device {
     pub(super) identity: Identity,
     /// The block devices whose reads and writes reach it.
     pub(super) blocks: Vec<String>,
+    /// Whether it is behind a USB bridge.
+    pub(super) is_usb: bool,
     /// Whether it is a stick or a card.
     pub(super) is_removable: bool,
     /// Whether it is a member of a volume of a RAID controller, of md or of LVM.
@@ -89,6 +91,7 @@ fn block_device(root: &Root, name: &str, identity: &Identity, boot: &str) -> Dev
         kind: None,
         identity: identity.clone(),
         blocks: vec![name.to_owned()],
+        is_usb,
         is_removable: file("removable") == "1",
         is_suspended: file("device/power/runtime_status") == "suspended",
     }

@@ -3,7 +3,7 @@
 use super::ask::{Outcome, Run};
 use super::devices::Device;
 use super::volumes::{self, Membership};
-use crate::disks::{Bays, Identity, Names};
+use crate::disks::{Bays, Identity, Medium, Names};
 use crate::smart::parse::{self, Answer, Unread};
 use crate::smart::readings::{Disk, State, Stay};
 
@@ -53,7 +53,7 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
     // md does not take a member back by itself. A disk that has dropped out may be there again.
     let has_dropped_out = device.membership == Membership::ThrownOut
         || disk.missed_since().is_some()
-        || (disk.stay == Stay::Fixed && !is_fixed);
+        || (disk.stay == Stay::Fixed && device.membership != Membership::Member);
     disk.stay =
         if has_dropped_out && !disk.is_behind_controller() && volumes::is_any_degraded(run.root) {
             Stay::Missed(disk.missed_since().unwrap_or(run.now))
@@ -95,9 +95,12 @@ fn take(disk: &mut Disk, answer: Answer, output: String, is_guess: bool, now: u6
         medium,
         is_scsi,
         reading,
+        ..
     } = answer;
+    let is_new = disk.read.is_none();
     disk.model = model.unwrap_or_else(|| disk.model.clone());
-    disk.medium = medium.or(disk.medium);
+    // Earlier releases took each disk for NVMe whose bridge was asked in that way.
+    disk.medium = medium.or(disk.medium.filter(|old| !is_new || *old != Medium::Nvme));
     disk.is_scsi |= is_scsi;
     disk.is_malformed = matches!(reading, Err(Unread::Malformed(_)));
     disk.why = reading
@@ -105,13 +108,12 @@ fn take(disk: &mut Disk, answer: Answer, output: String, is_guess: bool, now: u6
         .err()
         .map(Unread::to_string)
         .unwrap_or_default();
-    let is_new = disk.read.is_none();
     let advice = "; if it is a disk, name its bridge under `smart: types:`";
     match reading {
         Ok(reading) => disk.take(&reading, output, now),
         Err(Unread::Asleep) => disk.state = State::Asleep,
         Err(Unread::Unsupported) if is_new => disk.state = State::Unsupported,
-        Err(Unread::UnknownBridge) if is_new => {
+        Err(Unread::UnknownBridge | Unread::Empty) if is_new => {
             (disk.state, disk.why) = (State::Unsupported, disk.why.clone() + advice)
         }
         Err(Unread::Failed(why)) if is_new && is_guess && serial.is_none() => {

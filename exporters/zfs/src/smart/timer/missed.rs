@@ -16,7 +16,8 @@ pub(super) fn update(run: &Run<'_>, gone: &mut [Disk], present: &mut [Disk], dev
         let is_excused = run.config.ignore.iter().any(|key| is_serial(key, old));
         // What is in its place now is ignored, or is another disk.
         let is_taken = devices.iter().any(|device| device.key == old.key);
-        if is_excused || is_taken {
+        // Without a reading, it may have been an enclosure that answers without data.
+        if is_excused || is_taken || old.read.is_none() {
             old.stay = Stay::Free;
         } else if old.stay == Stay::Fixed {
             old.stay = Stay::Missed(run.now);
