@@ -391,6 +391,27 @@ tests:
               runbook_url: /runbooks/ExporterConfigRefused
               nodes: ""
 
+  - name: a file that has lost its last backup is told with the way out
+    interval: 15s
+    input_series:
+      - {series: 'gjallarhorn_config_refused{job="gjallarhorn-exporter-backup",instance="pi-1"}', values: 1x40}
+      - series: 'gjallarhorn_config_mistake_info{job="gjallarhorn-exporter-backup",instance="pi-1",file="/exporter.yaml",mistake="no backup left"}'
+        values: 1x40
+    alert_rule_test:
+      - alertname: ExporterConfigRefused
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter-backup, instance: pi-1}
+            exp_annotations:
+              evidence: "fault 180 180 ExporterConfigRefused/warning/gjallarhorn-exporter-backup/pi-1\ninterval 15"
+              summary: "pi-1: exporter cannot use exporter.yaml (no backup left), the last good one runs"
+              over: "pi-1: exporter configuration alert cleared"
+              action: "See the reason: `sudo gjallarhorn-exporter check`. Restore the backup targets. To drop them all on purpose, write `targets: {}` in their place."
+              description: "Your change has no effect in /exporter.yaml on pi-1. With the chart, correct its value backup.config."
+              condition: gjallarhorn_config_refused == 1
+              runbook_url: /runbooks/ExporterConfigRefused
+              nodes: ""
+
   - name: pods with the same mistake name each other, and an old exporter names no mistake
     interval: 15s
     input_series:

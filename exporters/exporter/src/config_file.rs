@@ -3,6 +3,7 @@
 //! One rule holds at the start and while the service runs: in place of a file that is refused, the
 //! last good one runs.
 
+use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::{Path, PathBuf};
 
@@ -10,6 +11,8 @@ use anyhow::anyhow;
 use gjallarhorn_service::bounded;
 use gjallarhorn_service::config::{self, ConfigError};
 use gjallarhorn_service::whole_file::{self, Access};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 use crate::cli::{DEFAULT_FILE, Options};
 use crate::refusal::Refusal;
@@ -24,6 +27,8 @@ const LIMIT_BYTES: usize = 1024 * 1024;
 pub(crate) struct ConfigFile {
     named: Option<PathBuf>,
     state: PathBuf,
+    /// Whether a change that ends the watching of backups is refused.
+    guards_backups: bool,
 }
 
 /// A valid configuration.
@@ -34,7 +39,36 @@ pub(crate) struct Content {
     text: Option<String>,
 }
 
+/// The keys of a map; `None` if the map is not written, or has nothing after its colon.
+type Keys = Option<BTreeMap<String, IgnoredAny>>;
+
+/// A file as it is written. [`Settings`] cannot tell `targets: {}` from a missing key.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Written {
+    backup: WrittenBackup,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct WrittenBackup {
+    targets: Keys,
+}
+
 impl Content {
+    fn has_backups(&self) -> bool {
+        !self.settings.backup.targets.is_empty()
+    }
+
+    /// Whether the backups' `targets`, or the whole file, is `{}`. `backup: {}` does not count: the
+    /// chart writes that when its value is missing.
+    pub(crate) fn drops_backups(&self) -> bool {
+        let file = config::parse::<Keys>("", self.text());
+        let targets = config::parse("", self.text()).map(|file: Written| file.backup.targets);
+        let mut both = [file, targets].into_iter();
+        both.any(|keys| matches!(keys, Ok(Some(keys)) if keys.is_empty()))
+    }
+
     /// Whether no key has a value. `{}` is a value: a person writes it on purpose.
     fn is_empty(&self) -> bool {
         let has_value = |line: &str| {
@@ -67,6 +101,15 @@ impl ConfigFile {
         ConfigFile {
             named: options.config.clone(),
             state: state.to_owned(),
+            guards_backups: true,
+        }
+    }
+
+    /// For a command that watches no backups, and runs too seldom to see each `targets: {}`.
+    pub(crate) fn without_backups(self) -> ConfigFile {
+        ConfigFile {
+            guards_backups: false,
+            ..self
         }
     }
 
@@ -84,13 +127,21 @@ impl ConfigFile {
     /// The file, if it may replace `last`.
     pub(crate) fn after(&self, last: &Content) -> Result<Content, Refusal> {
         let content = self.parse(self.text()?)?;
-        // What is left of a damaged file may be valid, and would end all that it had configured.
+        self.check_whole(&content, last)?;
+        if self.guards_backups {
+            self.check_backups(&content, last)?;
+        }
+        Ok(content)
+    }
+
+    /// What is left of a damaged file may be valid, and would end all that it had configured.
+    fn check_whole(&self, content: &Content, last: &Content) -> Result<(), Refusal> {
         let (mistake, what) = match content.text {
-            _ if last.settings == Settings::default() => return Ok(content),
+            _ if last.settings == Settings::default() => return Ok(()),
             None => ("gone", "is gone"),
             Some(_) if content.is_empty() => ("empty", "has become empty"),
             Some(_) if last.is_cut_to(content.text()) => ("cut off", "ends within a line"),
-            Some(_) => return Ok(content),
+            Some(_) => return Ok(()),
         };
         let error = anyhow!(
             "{} {what}. Restore it from {}. To run without settings, write `{{}}` into it",
@@ -98,6 +149,28 @@ impl ConfigFile {
             self.copy().display()
         );
         Err(Refusal::new(mistake, error))
+    }
+
+    /// Refuses a valid file with which no backup would be watched any more.
+    fn check_backups(&self, content: &Content, last: &Content) -> Result<(), Refusal> {
+        if last.has_backups() && !content.has_backups() && !content.drops_backups() {
+            let error = anyhow!(
+                "{} has lost its last backup target. Restore the targets from {}. To drop all \
+                 backups on purpose, write `targets: {{}}` below `backup:`",
+                self.path().display(),
+                self.copy().display()
+            );
+            return Err(Refusal::new("no backup left", error));
+        }
+
+        // The role would not start.
+        if content.has_backups()
+            && let Err(error) = content.settings.backup.zone()
+        {
+            let error = anyhow!("{}: backup.timezone: {error}", self.path().display());
+            return Err(Refusal::new("unknown time zone", error));
+        }
+        Ok(())
     }
 
     /// The file, if the service would start with it.
@@ -127,7 +200,7 @@ impl ConfigFile {
         }
     }
 
-    /// Deletes the copy, so that an empty file is accepted.
+    /// Deletes the copy, so that a file that is empty or has no backups is accepted.
     pub(crate) fn forget(&self) {
         if self.copied_text().is_some() {
             let _ = std::fs::remove_file(self.copy());
@@ -167,7 +240,12 @@ impl ConfigFile {
     }
 
     fn last_good(&self) -> Option<Content> {
-        self.parse(Some(self.copied_text()?)).ok()
+        let mut content = self.parse(Some(self.copied_text()?)).ok()?;
+        // The copy must start, also if an earlier release has kept it with a wrong time zone.
+        if content.settings.backup.zone().is_err() {
+            content.settings.backup.timezone = None;
+        }
+        Some(content)
     }
 }
 

@@ -77,7 +77,9 @@ impl RoleManager {
             clients: Clients::default(),
         };
         manager.accept(content);
-        if manager.file.hash() != Some(manager.content.hash()) {
+        // A file that is refused may be the same as a copy that an earlier release has kept.
+        let file = manager.file.after(&manager.content);
+        if !file.is_ok_and(|file| file.hash() == manager.content.hash()) {
             manager.reload_and_log();
         }
         Ok(manager)

@@ -260,7 +260,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See the reason: `sudo gjallarhorn-exporter check`.'
+      action: |-
+        {{ $hosts := query (printf `gjallarhorn_config_mistake_info and on (job, file, mistake) gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance) | sortByLabel "instance" -}}
+        See the reason: `sudo gjallarhorn-exporter check`.
+        {{- with $hosts }}{{ if eq (first .).Labels.mistake "no backup left" }} Restore the backup targets. To drop them all on purpose, write `targets: {}` in their place.{{ end }}{{ end }}
       description: |-
         {{ $hosts := query (printf `gjallarhorn_config_mistake_info and on (job, file, mistake) gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance) | sortByLabel "instance" -}}
         Your change has no effect

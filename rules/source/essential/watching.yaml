@@ -431,7 +431,10 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: exporter configuration alert cleared
           action: >-
+            ${same_mistake}
             See the reason: `sudo gjallarhorn-exporter check`.
+            {{- with $hosts }}{{ if eq (first .).Labels.mistake "no backup left" }}
+            Restore the backup targets. To drop them all on purpose, write `targets: {}` in their place.{{ end }}{{ end }}
           description: >-
             ${same_mistake}
             Your change has no effect

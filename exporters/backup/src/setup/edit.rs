@@ -1,4 +1,5 @@
-//! Pure: adds targets to a configuration file. Not a byte of the rest changes.
+//! Pure: adds targets to a configuration file. Not a byte of the rest changes, except that
+//! `targets: {}` loses its braces.
 
 use gjallarhorn_service::setup::ConfigFile;
 use gjallarhorn_setup::yaml::with_marked_keys;
@@ -18,7 +19,17 @@ fn lines(targets: &[NewTarget]) -> String {
 /// The text of the file with further targets; `None` if it would then mean anything else than it
 /// did, and these targets.
 pub(super) fn with_targets(file: &ConfigFile<'_, Config>, new: &[NewTarget]) -> Option<String> {
-    with_marked_keys(file.text, &["backup", "targets"], &lines(new))
+    // No key can follow the braces with which all targets were dropped.
+    let mut text = String::new();
+    for line in file.text.split_inclusive('\n') {
+        if line.trim_start().starts_with("targets: {}") {
+            text.push_str(&line.replacen(" {}", "", 1));
+        } else {
+            text.push_str(line);
+        }
+    }
+
+    with_marked_keys(&text, &["backup", "targets"], &lines(new))
         .filter(|text| (file.section_in)(text).is_some())
 }
 
@@ -98,6 +109,12 @@ mod tests {
                 "{removed}"
             );
         }
+    }
+
+    #[test]
+    fn targets_are_added_after_all_were_dropped() {
+        let edited = with_photos("backup:\n  targets: {} # none\nzfs: {}\n").unwrap();
+        assert_eq!(names(&edited), ["photos"], "{edited}");
     }
 
     #[test]

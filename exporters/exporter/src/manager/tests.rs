@@ -104,3 +104,95 @@ fn braces_drop_all_settings_and_a_file_without_settings_is_kept_too() {
         assert_eq!(state(&start(folder.path())), (0, is_refused), "{text}");
     }
 }
+
+const BACKUP: &str = "backup:\n  targets:\n    photos: {runs: {}}\n";
+
+/// How many backups are watched, and the mistake that the alert names.
+fn backups(manager: &RoleManager) -> (usize, Option<String>) {
+    let mut page = String::new();
+    manager.health.write(Timestamp::now(), &mut page);
+    let mistake = page.split("mistake=\"").nth(1);
+    let mistake = mistake.and_then(|rest| rest.split('"').next());
+    let targets = &manager.content.settings.backup.targets;
+    (targets.len(), mistake.map(str::to_owned))
+}
+
+/// What becomes of `text` in place of a file with one backup. That must be the same while the
+/// service runs, and at a restart.
+fn in_place_of_a_backup(text: &str) -> (usize, Option<String>) {
+    let [running, restarted] = [false, true].map(|is_restarted| {
+        let folder = tempfile::tempdir().unwrap();
+        write(folder.path(), BACKUP);
+        let mut manager = start(folder.path());
+
+        write(folder.path(), text);
+        if is_restarted {
+            drop(manager);
+            manager = start(folder.path());
+        }
+        after_two_looks(&mut manager);
+
+        let found = backups(&manager);
+        let copy = gjallarhorn_service::bounded::read_text(
+            &folder.path().join("state/last-good.yaml"),
+            4096,
+        );
+        assert_eq!(copy.unwrap().ends_with(BACKUP), found.1.is_some(), "{text}");
+        found
+    });
+    assert_eq!(running, restarted, "{text}");
+    running
+}
+
+#[test]
+fn a_valid_file_that_has_lost_its_last_backup_is_refused() {
+    for text in [
+        ONE,
+        "zfs: {}\n",
+        // The chart without `backup.config`.
+        "backup: {}\n",
+        "backup:\n  interval: 1h\n  targets:\n#    photos: {runs: {}}\n",
+        "backup: {targets: null}\n",
+        "backup: {coverage: {datasets: false, claims: false}}\n",
+        "zfs: {} # targets: {}\n",
+        // What yq prints for a key that does not exist.
+        "null\n",
+    ] {
+        let refused = (1, Some("no backup left".to_owned()));
+        assert_eq!(in_place_of_a_backup(text), refused, "{text}");
+    }
+}
+
+#[test]
+fn braces_drop_the_last_backup_and_a_new_name_is_no_loss() {
+    for (text, targets) in [
+        ("backup:\n  targets: {}\n", 0),
+        ("\u{feff}zfs: {}\r\nBackup: {Targets: { }} # none\r\n", 0),
+        ("{}", 0),
+        ("# No settings.\n---\n{}\n", 0),
+        ("backup: {targets: {pictures: {runs: {}}}}\n", 1),
+    ] {
+        assert_eq!(in_place_of_a_backup(text), (targets, None), "{text}");
+    }
+}
+
+#[test]
+fn an_unknown_time_zone_is_refused_and_stops_no_start() {
+    let wrong = format!("{BACKUP}  timezone: Europe/Berlinn\n");
+    let refused = (1, Some("unknown time zone".to_owned()));
+    assert_eq!(in_place_of_a_backup(&wrong), refused);
+
+    // 0.6.0 kept such a file if it brought the first backup.
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("exporter.yaml");
+    let copy = format!("# The last good {}\n{wrong}", file.display());
+    fs::create_dir(folder.path().join("state")).unwrap();
+    fs::write(folder.path().join("state/last-good.yaml"), copy).unwrap();
+    write(folder.path(), &wrong);
+    let mut manager = start(folder.path());
+    assert_eq!(backups(&manager), refused);
+
+    write(folder.path(), BACKUP);
+    after_two_looks(&mut manager);
+    assert_eq!(backups(&manager), (1, None));
+}

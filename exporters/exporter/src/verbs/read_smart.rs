@@ -25,7 +25,7 @@ const STATE: &str = "var/lib/gjallarhorn-smart";
 
 /// The configuration file, with a last good copy of its own.
 pub(super) fn config_file(options: &Options, paths: &Paths) -> ConfigFile {
-    ConfigFile::new(options, &paths.root.join(STATE))
+    ConfigFile::new(options, &paths.root.join(STATE)).without_backups()
 }
 
 pub(super) fn run(options: &Options, paths: &Paths, flags: SmartFlags) -> anyhow::Result<ExitCode> {

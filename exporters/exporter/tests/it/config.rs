@@ -88,3 +88,18 @@ fn the_timer_for_the_disks_runs_with_its_last_good_file() {
     assert_ne!(results[1].0, 2);
     assert_eq!(results[2], results[1]);
 }
+
+#[test]
+fn the_timer_for_the_disks_takes_a_file_that_has_lost_its_backups() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let arguments = ["read-smart", "--config", "config.yaml", "--root", "."];
+    let copy = folder
+        .path()
+        .join("var/lib/gjallarhorn-smart/last-good.yaml");
+    for text in ["backup: {targets: {photos: {runs: {}}}}\n", "zfs: {}\n"] {
+        fs::write(folder.path().join("config.yaml"), text).expect("written");
+        run_in(folder.path(), &arguments);
+        let kept = fs::read_to_string(&copy).expect("a copy");
+        assert!(kept.ends_with(text), "{kept}");
+    }
+}

@@ -40,7 +40,8 @@ pub(super) fn run(
 ) -> anyhow::Result<ExitCode> {
     check_host(paths, flags)?;
     let config_file = ConfigFile::new(options, &paths.state);
-    let settings = config_file.read().context("nothing was changed")?.settings;
+    let content = config_file.read().context("nothing was changed")?;
+    let settings = content.settings.clone();
     let seen = SeenRoles::load(&paths.state).unwrap_or_else(|_| SeenRoles::none(&paths.state));
     let candidates = selection::candidates(options, &settings, paths, &seen);
     let setup = &mut Setup {
@@ -87,6 +88,10 @@ pub(super) fn run(
     if flags.undo {
         config_file.forget();
         read_smart::config_file(options, paths).forget();
+    }
+    // The service may not have seen the `{}` that was replaced now.
+    if content.drops_backups() && config_file.hash() != Some(content.hash()) {
+        config_file.forget();
     }
     // Only a start gives the service new groups, and new copies of its secrets.
     service::restart(options)?;
@@ -183,7 +188,7 @@ fn undo(path: &Path, setup: &mut Setup<'_>) -> anyhow::Result<Vec<File<()>>> {
         let advice =
             "The backups in it that `setup` added cannot be removed without harm to the rest";
         setup.print(&format!(
-            "{advice}: please delete them by hand in {}.\n",
+            "{advice}: please delete them by hand in {}. If none is left, write `targets: {{}}`.\n",
             path.display()
         ))?;
     }
