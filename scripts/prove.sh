@@ -18,6 +18,7 @@ results=benches/results/prove.md
 passed=0 failed=0 listed=() recorded_seconds=0 is_default=0
 fuzz=${FUZZ_SECONDS:-60}
 releases=$GJALLARHORN_CACHE/releases
+last=$(sed -n 's/.*LAST_RELEASE.*"\(.*\)";/\1/p' tests/suite/src/lib.rs)
 commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
 # The results of earlier steps and benches do not change the programs.
 git diff --quiet HEAD -- . :^benches/results 2>/dev/null || commit+=-dirty
@@ -69,12 +70,12 @@ upgrades() {
   for release in $(released); do
     if [ "$release" = "${GJALLARHORN_RELEASE:-$release}" ]; then build "$release"; fi
   done
-  build f97d868a
+  build "$last"
   tests 'test(/^(releases::live|restarts::upgrade)::/)' GJALLARHORN_RELEASES="$releases"
 }
 
 ordinary_life() {
-  build f97d868a
+  build "$last"
   tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases" AT_ONCE=4
 }
 
@@ -294,7 +295,7 @@ needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_r
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
 needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
 needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::flux::/)' AT_ONCE=2
-needs=./.git release_step 'a release in a registry and an apt source' from_release 1e0acaff 'test(/^releases::publishing::/)'
+needs=./.git release_step 'a release in a registry and an apt source' from_release "$last" 'test(/^releases::publishing::/)'
 needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs='/sys/fs/cgroup/memory GJALLARHORN_VELERO GJALLARHORN_FLUX_CONTROLLERS GJALLARHORN_SEALED_SECRETS' \
   step 'restores in a cluster that follows Git' tests 'test(/^kubernetes::restore::/)'

@@ -25,3 +25,6 @@ pub mod runbook;
 pub mod trace;
 
 pub use gjallarhorn_xtask::{tree, webhook};
+
+/// The commit of the last release, from which the tests of an upgrade start.
+pub const LAST_RELEASE: &str = "076cba85";

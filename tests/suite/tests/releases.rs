@@ -30,11 +30,17 @@ use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{LAST_RELEASE, tree};
 
 /// The commits of all releases, the oldest first.
-const RELEASES: [&str; 6] = [
-    FIRST, "79700ba5", "f97d868a", "e8e38c68", "e6493dbe", "1e0acaff",
+const RELEASES: [&str; 7] = [
+    FIRST,
+    "79700ba5",
+    "f97d868a",
+    "e8e38c68",
+    "e6493dbe",
+    "1e0acaff",
+    LAST_RELEASE,
 ];
 const FIRST: &str = "d73b1ff";
 const EXPORTER: &str = "gjallarhorn-exporter";

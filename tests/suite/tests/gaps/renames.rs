@@ -134,8 +134,9 @@ fn only_when(rules: &Rules, times: &str) -> Vec<Value> {
 fn every_alert_of_the_last_release_goes_on_after_an_upgrade() -> Result<()> {
     let old = temporary()?;
     let unpack = Program::new("git", "sh")
-        .args(["-c", "git archive f97d868a rules | tar -xC \"$0\""])
-        .arg(old.path());
+        .args(["-c", "git archive $1 rules | tar -xC \"$0\""])
+        .arg(old.path())
+        .arg(gjallarhorn_suite::LAST_RELEASE);
     unpack
         .within(&checkout())
         .run(gjallarhorn_rig::wait::DEFAULT_TIMEOUT)?;

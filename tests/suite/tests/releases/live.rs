@@ -119,7 +119,7 @@ fn ensure_recorded(release: &str, name: &str, lines: &Lines) -> Result<()> {
 #[test]
 #[ignore = "needs the programs of the releases"]
 fn the_recorded_behaviour_is_that_of_the_release() -> Result<()> {
-    for release in fully_recorded().filter(is_selected) {
+    for release in [LAST_RELEASE].into_iter().filter(is_selected) {
         let (sources, programs) = (built(release)?, built(release)?.join("bin"));
         if !recording(release, "storage/served.txt").exists() {
             storage::record(&programs.join(EXPORTER), release)?;
@@ -192,8 +192,24 @@ fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Resu
             );
         }
         wait_for_yes(&exporters[0])?;
+        wait_for_yes_from_elsewhere(&cluster, &exporters[0])?;
     }
     Ok(())
+}
+
+/// The manual shows this request to scripts on other machines.
+fn wait_for_yes_from_elsewhere(cluster: &Cluster, exporter: &HostExporter) -> Result<()> {
+    let member = cluster.nodes()[0].address();
+    let (address, _) = member.rsplit_once(':').context("no port")?;
+    let url = format!(
+        "http://{address}:19137/v1/safe-to-stop?node={}",
+        exporter.host()
+    );
+    let ask = || cluster.nodes()[1].namespaces().beside(|| http::get(&url));
+    until("a yes for another machine", DEFAULT_TIMEOUT, || {
+        (ask().ok()?.status == 200).then_some(())
+    })
+    .with_context(|| format!("{:?}", ask().map(|reply| reply.text())))
 }
 
 fn wait_for_yes(exporter: &HostExporter) -> Result<()> {

@@ -131,7 +131,7 @@ fn upgrade_hosts(switch: &Namespaces, files: &Path) -> Result<()> {
         .args(["python3", "-c", GITHUB, &format!("{NETWORK}.1")])
         .start()?;
     github.wait_for_line("ready", DEFAULT_TIMEOUT)?;
-    let last = Path::new(&given("GJALLARHORN_RELEASES")?).join("1e0acaff");
+    let last = Path::new(&given("GJALLARHORN_RELEASES")?).join(LAST_RELEASE);
     let dist = temporary()?;
     let old = packages::pack(&last.join("bin"), &last, dist.path())?;
     let hosts = [

@@ -56,7 +56,7 @@ fn of_chart(sources: &Path, folder: &Path) -> Result<()> {
 
 fn upgrade(home: &mut Home, install: Install) -> Result<()> {
     let (release, rules) = (
-        Path::new(&given("GJALLARHORN_RELEASES")?).join("f97d868a"),
+        Path::new(&given("GJALLARHORN_RELEASES")?).join(gjallarhorn_suite::LAST_RELEASE),
         temporary()?,
     );
     let (config, shipped) = (
