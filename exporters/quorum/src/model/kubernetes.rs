@@ -66,7 +66,7 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
     machines.extend(others.into_iter().map(|node| {
         let duty = match () {
             () if node.is_left_over(nodes) => Duty::LeftOver,
-            () if cluster.workers.contains(&node.name) => Duty::Worker,
+            () if is_worker(node, cluster, input) => Duty::Worker,
             () if has_members => Duty::NoMember,
             () => Duty::ControlPlane,
         };
@@ -91,6 +91,18 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
         };
     }
     machines
+}
+
+/// Anybody can name a worker to an exporter. So that does not overrule the label of the control
+/// plane, unless it came from the Node's own address.
+fn is_worker(node: &Node, cluster: &ClusterStatus, input: &Input) -> bool {
+    if !cluster.workers.contains(&node.name) {
+        return false;
+    }
+
+    let named_from = input.workers.get(&node.name).copied().flatten();
+    !node.joined_control_plane()
+        || named_from.is_none_or(|address| node.addresses.contains(&address))
 }
 
 /// Gives each machine the Node with its name or address, and returns the other Nodes. A host that

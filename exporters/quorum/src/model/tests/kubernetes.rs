@@ -270,6 +270,21 @@ fn members_and_nodes_are_compared() {
 }
 
 #[test]
+fn only_a_node_itself_can_end_its_mismatch_by_naming_it_a_worker() {
+    let mut cluster = four();
+    cluster.nodes().push(node('x'));
+    let mismatch = [("pi-x".to_owned(), Mismatch::NoMember)];
+
+    let stranger = [10, 0, 0, 250].into();
+    cluster.0.workers.insert("pi-x".into(), Some(stranger));
+    assert_eq!(cluster.mismatches(), mismatch);
+
+    let own = node('x').addresses[0];
+    cluster.0.workers.insert("pi-x".into(), Some(own));
+    assert_eq!(cluster.mismatches(), []);
+}
+
+#[test]
 fn the_old_node_of_a_renamed_host_is_left_over_and_blocks_nothing() {
     let mut cluster = four();
     cluster.nodes().push(Node {
