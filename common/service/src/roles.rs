@@ -102,10 +102,10 @@ impl Roles {
         })
     }
 
-    /// For [`crate::http::Site::fallback`]: asks the roles that are running at that moment; see
-    /// [`Role::answer`].
+    /// The route of a path that a role answers. It asks the roles that are running at that moment;
+    /// see [`Role::answer`].
     #[must_use]
-    pub fn answers(&self) -> Route {
+    pub fn answers(&self, path: &str) -> Route {
         let roles = self.clone();
         let answer = move |request: Request| {
             let running = roles.running().clone();
@@ -120,7 +120,7 @@ impl Roles {
                 }
             }
         };
-        Route::get("/", answer)
+        Route::get(path, answer)
     }
 
     /// Ready once the first round of every background poll has ended, or has exceeded its deadline.

@@ -56,13 +56,12 @@ impl Clients {
 
     /// Refuses the request of a stranger. `own` are the addresses on which the service listens.
     pub(crate) fn admit(&self, head: &Head, own: &[SocketAddr]) -> Result<(), Answer> {
-        // A socket for both families shows an IPv4 client as `::ffff:ADDRESS`.
-        let (peer, allowed) = (head.peer.ip().to_canonical(), lock(&self.0));
-        let is_this_host = peer.is_loopback() || own.iter().any(|address| address.ip() == peer);
+        let peer = address_of(head);
+        let allowed = lock(&self.0);
         let is_listed =
             allowed.is_empty() || allowed.iter().any(|network| network.0.contains(&peer));
         // The quorum role answers there only if the request is signed with the key of its cluster.
-        if is_this_host || is_listed || head.path() == MEMBERS_PATH {
+        if is_this_host(head, own) || is_listed || head.path() == MEMBERS_PATH {
             return Ok(());
         }
         Err(Answer::text(
@@ -70,6 +69,17 @@ impl Clients {
             format!("{peer} is not in `allow-from`\n"),
         ))
     }
+}
+
+/// Whether a request comes from this machine. `own` are the addresses on which the service listens.
+pub(crate) fn is_this_host(head: &Head, own: &[SocketAddr]) -> bool {
+    let peer = address_of(head);
+    peer.is_loopback() || own.iter().any(|address| address.ip() == peer)
+}
+
+/// A socket for both families shows an IPv4 client as `::ffff:ADDRESS`.
+fn address_of(head: &Head) -> IpAddr {
+    head.peer.ip().to_canonical()
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ mod manager;
 mod paths;
 mod refusal;
 pub mod registry;
+mod routes;
 mod seen_roles;
 mod selection;
 mod status;

@@ -13,6 +13,8 @@ mod saved_state;
 #[cfg(test)]
 mod tests;
 
+pub use http::SAFE_TO_STOP_PATH;
+
 use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
@@ -156,7 +158,7 @@ impl Shared {
         match request.path() {
             peer_exporters::PATH => Some(self.answer_report(request, now)),
             peer_exporters::MEMBERS_PATH => Some(self.answer_member(request, now)),
-            http::SAFE_TO_STOP => Some(self.answer_safe_to_stop(request, now)),
+            SAFE_TO_STOP_PATH => Some(self.answer_safe_to_stop(request, now)),
             _ => None,
         }
     }

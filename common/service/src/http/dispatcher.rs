@@ -30,9 +30,9 @@ const DRAIN_MOST: Duration = Duration::from_secs(4);
 /// Everything that all connections share.
 pub(super) struct Dispatcher {
     routes: Vec<Route>,
-    fallback: Option<Route>,
     prefix: Option<Prefix>,
     guard: Option<Guard>,
+    guard_without_users: Option<Guard>,
     pub(super) limits: Limits,
     pub(super) connections: Connections,
     pub(super) protection: Option<Protection>,
@@ -56,17 +56,20 @@ impl From<Answer> for Outcome {
 impl Dispatcher {
     pub(super) fn new(site: Site, limits: Limits, protection: Option<Protection>) -> Dispatcher {
         let connections = Connections::new(limits.connections);
-        let (fallback, prefix, guard) = (
-            site.fallback.clone(),
-            site.prefix.clone(),
-            site.guard.clone(),
-        );
+        let prefix = site.prefix.clone();
+        let guard = site.guard.clone();
+        let guard_without_users = site.guard_without_users.clone();
+
         let routes = builtin::routes(site, limits.scrape);
+        for route in &routes {
+            tracing::debug!(method = %route.method, path = route.path, "route");
+        }
+
         Dispatcher {
             routes,
-            fallback,
             prefix,
             guard,
+            guard_without_users,
             limits,
             connections,
             protection,
@@ -127,6 +130,12 @@ impl Dispatcher {
         if let Some(guard) = &self.guard {
             guard(head)?;
         }
+        if let Some(guard) = &self.guard_without_users
+            && !self.protection.as_ref().is_some_and(Protection::has_users)
+        {
+            guard(head)?;
+        }
+
         let found = self.find(head);
         if let Some(protection) = &self.protection
             && !found.as_ref().is_ok_and(|route| route.guard.is_some())
@@ -148,13 +157,7 @@ impl Dispatcher {
         } else {
             &head.method
         };
-        let fallback = self.fallback.as_ref().filter(|_| here.is_empty());
-        if let Some(route) = here
-            .iter()
-            .copied()
-            .find(|route| route.method == *asked)
-            .or(fallback)
-        {
+        if let Some(route) = here.iter().find(|route| route.method == *asked) {
             let forbidden = || {
                 Answer::text(
                     403,

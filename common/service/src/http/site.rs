@@ -58,9 +58,9 @@ pub struct Site {
     pub(crate) reload: Option<Reload>,
     pub(super) reload_guard: Option<Guard>,
     pub(super) guard: Option<Guard>,
+    pub(super) guard_without_users: Option<Guard>,
     pub(super) prefix: Option<Prefix>,
     pub(crate) routes: Vec<Route>,
-    pub(crate) fallback: Option<Route>,
     pub(crate) links: Vec<(String, String)>,
 }
 
@@ -75,9 +75,9 @@ impl Site {
             reload: None,
             reload_guard: None,
             guard: None,
+            guard_without_users: None,
             prefix: None,
             routes: Vec::new(),
-            fallback: None,
             links: Vec::new(),
         }
     }
@@ -124,6 +124,16 @@ impl Site {
         self
     }
 
+    /// The same, but only while the web configuration has no users.
+    #[must_use]
+    pub fn guard_without_users(
+        mut self,
+        guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static,
+    ) -> Site {
+        self.guard_without_users = Some(Arc::new(guard));
+        self
+    }
+
     /// Sets the path below which a reverse proxy shows the site, such as `/alerts`, or empty.
     /// Requests are accepted with and without it. It is put before the paths in redirects and in
     /// the links and forms of pages.
@@ -144,13 +154,6 @@ impl Site {
     #[must_use]
     pub fn route(mut self, route: Route) -> Site {
         self.routes.push(route);
-        self
-    }
-
-    /// Answers every request for a path that has no route, whatever its method.
-    #[must_use]
-    pub fn fallback(mut self, route: Route) -> Site {
-        self.fallback = Some(route);
         self
     }
 }
@@ -219,13 +222,10 @@ impl Route {
         }
     }
 
-    /// The same handler for another path.
+    /// The same handler for another method.
     #[must_use]
-    pub fn at(self, path: &str) -> Route {
-        Route {
-            path: path.to_owned(),
-            ..self
-        }
+    pub fn for_method(self, method: Method) -> Route {
+        Route { method, ..self }
     }
 
     /// Also handles every path below: `/v1/x` then matches `/v1/x/y`, but not `/v1/xy`.

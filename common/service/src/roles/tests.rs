@@ -382,14 +382,13 @@ async fn a_role_serves_only_its_own_paths() {
         version: "1",
         about: "A test.",
     };
-    let site = crate::http::Site::new(about).fallback(roles.answers());
+    let site = crate::http::Site::new(about).route(roles.answers("/v1").and_below());
     let listeners = crate::http::Listeners::bind(&["127.0.0.1:0".to_owned()]).unwrap();
     let address = listeners.addresses()[0];
     let server = crate::http::Server::new(site, listeners, crate::http::Limits::default());
     tokio::spawn(server.run(std::future::pending()));
     for (asked, expected) in [
         ("GET /v1/example", "200"),
-        ("POST /v1/example", "200"),
         ("GET /v1/other", "404"),
         // A path of the program keeps its own methods.
         ("POST /-/ready", "405"),

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use gjallarhorn_service::http::{About, Listeners, Site, WebConfig};
+use gjallarhorn_service::http::{Listeners, WebConfig};
 use gjallarhorn_service::program::Program;
 use gjallarhorn_service::worker::Worker;
 use gjallarhorn_service::{Failure, FailureKind, lock, runtime};
@@ -14,18 +14,12 @@ use crate::cli::Options;
 use crate::config_file::ConfigFile;
 use crate::manager::RoleManager;
 use crate::paths::Paths;
-use crate::registry::{self, COMBINED_PORT, ROLES};
-use crate::{assembly, status};
+use crate::registry::{self, COMBINED_PORT};
+use crate::{assembly, routes};
 
 /// How often the configuration file is looked at. At every second look, the roles that found
 /// nothing are checked again.
 const LOOK_INTERVAL: Duration = Duration::from_secs(30);
-
-const ABOUT: About = About {
-    name: "gjallarhorn-exporter",
-    version: env!("CARGO_PKG_VERSION"),
-    about: "Metrics about the disks, pools and sensors of this machine, for Prometheus.",
-};
 
 pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> {
     runtime::refuse_huge_pages();
@@ -36,33 +30,7 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
     let assembly = assembly::assemble_with(&content.settings, options, paths)?;
     runtime::block_on(async move {
         let manager = RoleManager::start(options, paths, assembly, content)?;
-        let mut site = Site::new(ABOUT)
-            .metrics(manager.roles().scrape())
-            .ready(manager.roles().readiness());
-        for kind in ROLES {
-            site = site.link(
-                &format!("/explain/{}", kind.name),
-                "Current state, sources and alerts of the role",
-            );
-        }
-        // The role checks itself that these requests come from a member of its cluster, which has
-        // no user here.
-        let members = manager
-            .roles()
-            .answers()
-            .at(gjallarhorn_role_quorum::exporter::MEMBERS_PATH)
-            .guard(|_| Ok(()));
-        let site = site
-            .route(members)
-            .route(Arc::clone(&manager.explanations).route())
-            .route(status::route(
-                Arc::clone(&manager.in_force),
-                Arc::clone(&manager.explanations),
-            ))
-            .fallback(manager.roles().answers());
-        let clients = manager.clients.clone();
-        let own = listeners.addresses();
-        let site = site.guard(move |head| clients.admit(head, &own));
+        let site = routes::site(&manager, listeners.addresses());
         // The lock is held while files are read and written. Only the threads for reload and
         // discovery take it, never the event loop.
         let manager = Arc::new(Mutex::new(manager));

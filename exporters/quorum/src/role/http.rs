@@ -11,7 +11,7 @@ use crate::readings::Assessment;
 
 /// The path that says whether a node may be stopped: `?node=` with a member's id, address, host or
 /// host name.
-pub(super) const SAFE_TO_STOP: &str = "/v1/safe-to-stop";
+pub const SAFE_TO_STOP_PATH: &str = "/v1/safe-to-stop";
 
 /// The response to that request; `gjallarhorn-exporter safe-to-stop` reads it too.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -76,11 +76,8 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
         0,
         &["=> 4 "],
     )?;
-    home.says(
-        "curl -s pi-2:19134/explain/host",
-        0,
-        &["HAS BECOME READ-ONLY"],
-    )?;
+    let explained = home.hosts[2].shell("curl -s localhost:19134/explain/host")?;
+    ensure!(explained.contains("HAS BECOME READ-ONLY"), "{explained}");
     home.says(
         "curl -s '127.0.0.1:19193/wall?part=1'",
         0,

@@ -197,6 +197,10 @@ impl Protection {
         Ok(Box::new(TlsAcceptor::from(tls).accept(stream).await?))
     }
 
+    pub(super) fn has_users(&self) -> bool {
+        !self.access().users.is_empty()
+    }
+
     /// Checks the user and the password of a request.
     pub(super) async fn check(&self, head: &Head) -> Result<(), Answer> {
         if self
