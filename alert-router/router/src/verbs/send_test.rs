@@ -1,5 +1,5 @@
-//! `send-test`: one message of each severity to each target, so that a person can hear whether it
-//! rings.
+//! `send-test`: one message of each severity through the routes, so that a person can hear whether
+//! it rings.
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -15,8 +15,11 @@ use super::running::Verdict;
 use super::{FAILED, WRONG, complain, print, read_config, running, serve};
 use crate::clock::machine_time;
 use crate::config::file::Config;
+use crate::config::for_engine;
+use crate::installation::COMMANDS;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::targets::TestMessage;
+use crate::time;
 
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::verbs::send;
@@ -112,8 +115,8 @@ fn no_target(file: Option<&Path>) -> String {
     )
 }
 
-/// Sends a message of each severity to the `wanted` targets, or to all. Returns how many were not
-/// delivered.
+/// Sends a message of each severity to the `wanted` targets, or else where the routes send it.
+/// Returns how many were not delivered.
 ///
 /// # Errors
 /// A secret cannot be read, or there is no such target.
@@ -130,23 +133,60 @@ pub(crate) async fn send_tests(config: &Config, wanted: &[String]) -> Result<usi
             known.join(", ")
         );
     }
+
     let mut failed = 0;
+    let mut untested = known.clone();
     for severity in [Severity::Info, Severity::Warning, Severity::Critical] {
         let test = test(severity)?;
-        for (name, section) in &known {
-            if wanted.is_empty() || wanted.iter().any(|wanted| wanted == name) {
-                failed += say(
-                    name,
-                    severity,
-                    section.send_test(name, &test, &credentials).await,
-                );
-            }
+        let names = if wanted.is_empty() {
+            routed_to(config, severity)?
+        } else {
+            wanted.to_vec()
+        };
+        let mut targets = known.clone();
+        targets.retain(|(name, _)| names.iter().any(|one| one == name));
+
+        if targets.is_empty() {
+            let word = severity.as_str();
+            print(&format!("the routes send the {word} test to nobody\n"));
+            // Infos and warnings may be dropped on purpose.
+            failed += usize::from(severity == Severity::Critical);
         }
+        for (name, section) in targets {
+            let sent = section.send_test(name, &test, &credentials).await;
+            failed += say(name, severity, sent);
+            untested.retain(|(other, _)| *other != name);
+        }
+
         if severity != Severity::Critical {
             tokio::time::sleep(PAUSE).await;
         }
     }
+
+    if wanted.is_empty() {
+        for (name, _) in untested {
+            let command = COMMANDS.replace("sudo gjallarhorn-router send-test");
+            print(&format!(
+                "{name}: the routes send it no test. To try it by itself: {command} {name}\n"
+            ));
+        }
+    }
     Ok(failed)
+}
+
+/// The targets that get a test alert at once. A fallback gets it only if those fail.
+fn routed_to(config: &Config, severity: Severity) -> Result<Vec<String>> {
+    let policy = for_engine(config, time::zone(machine_time()))?;
+    let routes = policy.matching_routes(&labels(severity));
+    let targets = routes.into_iter().flat_map(|route| route.targets);
+    Ok(targets.map(|target| target.0).collect())
+}
+
+fn labels(severity: Severity) -> Labels {
+    Labels::from([
+        ("alertname".into(), "GjallarhornTest".into()),
+        ("severity".into(), severity.as_str().into()),
+    ])
 }
 
 fn say(name: &str, severity: Severity, sent: Result<()>) -> usize {
@@ -167,10 +207,7 @@ fn say(name: &str, severity: Severity, sent: Result<()>) -> usize {
 fn test(severity: Severity) -> Result<TestMessage> {
     let word = severity.as_str();
     let summary = format!("test alert ({word}) from gjallarhorn-router. Nothing is wrong");
-    let labels = Labels::from([
-        ("alertname".into(), "GjallarhornTest".into()),
-        ("severity".into(), word.into()),
-    ]);
+    let labels = labels(severity);
     let action = "Nothing. Ask yourself whether it rang.";
     let began = "2026-01-01T00:00:00Z";
     let body = json!({
