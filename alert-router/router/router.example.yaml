@@ -9,6 +9,7 @@ listen: ["127.0.0.1:19193"]
 external_url: http://pi.lan:19193
 
 # Only a browser that has logged in (`gjallarhorn-router login`) can start a maintenance or close an alert, and a reload needs the token.
+# With `false`, everybody who reaches the router may do that.
 login: true
 
 # Prometheus: the page /wall then shows pools, hosts and backups, too.

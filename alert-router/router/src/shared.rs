@@ -79,10 +79,6 @@ impl PartnerSight {
 pub struct SiteSettings {
     /// The path of `external_url`, without a slash at its end.
     pub prefix: String,
-    /// What everybody who reaches the router can do to its alerts.
-    pub warnings: Vec<String>,
-    /// Whether the pages have users.
-    pub has_users: bool,
 }
 
 /// Whether the journal can be written.

@@ -21,6 +21,8 @@ mod alert_page;
 mod guards;
 #[path = "serve/hostile.rs"]
 mod hostile;
+#[path = "serve/newer_checks.rs"]
+mod newer_checks;
 #[path = "serve/refused.rs"]
 mod refused;
 #[path = "serve/scrapes.rs"]
@@ -524,9 +526,7 @@ fn an_alert_is_published_on_an_ntfy_topic() {
 
 #[test]
 fn runbooks_are_served_and_messages_lead_there() {
-    let mut router = Router::prepare("");
-    router.configure(&format!("{AT_ONCE}external_url: http://pi.lan:19193/\n"));
-    router.start();
+    let router = Router::with_token("external_url: http://pi.lan:19193/\n");
     assert!(
         router
             .ask("GET", "/runbooks", "")
@@ -544,7 +544,8 @@ fn runbooks_are_served_and_messages_lead_there() {
         "\"summary\"",
         &format!("\"runbook_url\": \"{url}\", \"summary\""),
     );
-    assert_eq!(router.ask("POST", "/v1/alertmanager", &alert).0, 200);
+    let (status, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &alert);
+    assert_eq!(status, 200);
     router.until("/preview", "http://pi.lan:19193/act/example#runbook");
 }
 

@@ -134,6 +134,7 @@ fn a_person_holds_the_messages_about_a_host_with_a_button() -> Result<()> {
     let mut router = Router::prepare(
         &Wiring {
             settle: "0s",
+            further: "login: false\n".to_owned(),
             ..Wiring::default()
         }
         .to_discord(&discord),

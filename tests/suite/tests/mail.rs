@@ -71,7 +71,7 @@ fn a_refused_recipient_is_reported_on_discord_and_tried_again_after_a_reload() -
         0.0
     );
 
-    assert_eq!(http::post(&router.url("/-/reload"), &[], b"")?.status, 200);
+    router.program("reload")?.run(DEFAULT_TIMEOUT)?;
     let waited = until("the mail", DEFAULT_TIMEOUT, || {
         mail.mailbox()
             .into_iter()

@@ -96,6 +96,54 @@ impl Scene {
 }
 
 #[test]
+fn a_misspelt_severity_is_refused_and_the_phone_still_rings() -> Result<()> {
+    let scene = Scene::start()?;
+    let routes =
+        "routes: {targets: [inbox], routes: [{match: [severity=Critical], targets: [phone]}]}";
+    scene.edit("listen:", &format!("{routes}\nlisten:"))?;
+
+    for verb in ["reload", "check", "send-test"] {
+        let said = scene.failure(verb)?;
+        ensure!(said.contains("did you mean `critical`?"), "{verb}: {said}");
+    }
+
+    scene.shows('🔴', "cannot use its configuration")?;
+    scene.lose_disk()?;
+    scene.shows('🔴', "pool tank").map(drop)
+}
+
+#[test]
+fn the_test_messages_go_where_the_routes_send_them() -> Result<()> {
+    let scene = Scene::prepare(None)?;
+    let on_phone = || Vec::from_iter(scene.phone.messages().iter().map(Message::everything));
+
+    let routes =
+        "routes: {targets: [inbox], routes: [{match: [severity=warning], targets: [phone]}]}";
+    scene.edit("listen:", &format!("{routes}\nlisten:"))?;
+    let said = scene.run("send-test")?;
+    ensure!(
+        matches!(&on_phone()[..], [only] if only.contains("test alert (warning)")),
+        "{said}"
+    );
+    scene.mails("test alert (critical)")?;
+    assert_eq!(scene.mail.mailbox().len(), 2, "{said}");
+
+    // Now no test has a route to a person.
+    scene.edit("[inbox]", "[preview]")?;
+    scene.edit("severity=warning", "instance=odin")?;
+    let said = scene.failure("send-test")?;
+    for part in ["the critical test to nobody", "send-test phone"] {
+        ensure!(said.contains(part), "{said}");
+    }
+    assert_eq!(on_phone().len(), 1);
+
+    let by_name = scene.router.program("send-test")?.arg("phone");
+    by_name.run(DEFAULT_TIMEOUT)?;
+    assert_eq!(on_phone().len(), 4);
+    Ok(())
+}
+
+#[test]
 fn commands_fail_until_a_reload_has_applied_the_whole_file() -> Result<()> {
     let mut scene = Scene::start()?;
     scene.edit("listen:", "# A comment changes nothing.\nlisten:")?;

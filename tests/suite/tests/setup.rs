@@ -182,7 +182,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     for line in ["\nreactions: true\n", "\nweekly_report: ["] {
         assert!(etc.read("router.yaml")?.contains(line), "{line}");
     }
-    let written = "listen: [\":19193\"]\nexternal_url: \"http://pi.lan:19193\"\nlogin: true\n";
+    let written = "listen: [\":19193\"]\nexternal_url: \"http://pi.lan:19193\"\n";
     assert!(
         etc.read("router.yaml")?.contains(written),
         "{}",

@@ -9,13 +9,14 @@ use crate::webhook::Labels;
 #[derive(Clone, Debug)]
 pub struct Matcher {
     name: String,
+    value: String,
     condition: Condition,
 }
 
 #[derive(Clone, Debug)]
 enum Condition {
-    Equal(String),
-    NotEqual(String),
+    Equal,
+    NotEqual,
     Match(Regex),
     NoMatch(Regex),
 }
@@ -54,17 +55,32 @@ impl Matcher {
             .filter(|name| !name.is_empty())
             .ok_or_else(shape)?;
         let condition = match operator {
-            "=" => Condition::Equal(value),
-            "!=" => Condition::NotEqual(value),
+            "=" => Condition::Equal,
+            "!=" => Condition::NotEqual,
             "=~" => Condition::Match(anchored(&value)?),
             _ => Condition::NoMatch(anchored(&value)?),
         };
-        Ok(Self { name, condition })
+        Ok(Self {
+            name,
+            value,
+            condition,
+        })
     }
 
     /// The name of the label.
     pub fn name(&self) -> &str {
         &self.name
+    }
+
+    /// The value or the pattern, without its quotes.
+    pub fn value(&self) -> &str {
+        &self.value
+    }
+
+    /// Whether the condition singles this value out, to match it or to exclude it.
+    pub fn names(&self, value: &str) -> bool {
+        let is_negated = matches!(self.condition, Condition::NotEqual | Condition::NoMatch(_));
+        self.matches_value(value) != is_negated
     }
 
     /// Whether the condition is true for these labels.
@@ -75,8 +91,8 @@ impl Matcher {
     /// Whether the condition is true for this value.
     pub(crate) fn matches_value(&self, value: &str) -> bool {
         match &self.condition {
-            Condition::Equal(wanted) => value == wanted,
-            Condition::NotEqual(unwanted) => value != unwanted,
+            Condition::Equal => value == self.value,
+            Condition::NotEqual => value != self.value,
             Condition::Match(pattern) => pattern.is_match(value),
             Condition::NoMatch(pattern) => !pattern.is_match(value),
         }

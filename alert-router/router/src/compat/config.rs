@@ -15,7 +15,6 @@ use crate::config::{
     self, Access, Complaint, Endpoint, Heartbeat, InhibitRule, Partner, Retention, RouteNode,
     Sender, Timing,
 };
-use crate::pages::access;
 use crate::targets::Section;
 use crate::targets::discord::Discord;
 use crate::targets::mail::Mail;
@@ -177,28 +176,4 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
 #[must_use]
 pub fn without_own_sections(text: &str, old: &Config) -> Config {
     without_sections_of_setup(text, &old.current()).into()
-}
-
-/// Whether the router listens for other machines.
-#[must_use]
-pub fn is_open(config: &Config) -> bool {
-    config.current().is_open()
-}
-
-/// Whether other machines reach the router, directly or through a proxy.
-#[must_use]
-pub fn is_reachable(config: &Config) -> bool {
-    config.current().is_reachable()
-}
-
-/// What everybody who reaches the router can do to its alerts, as sentences. Blocks.
-#[must_use]
-pub fn warnings(config: &Config, web_config: Option<&Path>) -> Vec<String> {
-    access::read_risks(&config.current(), web_config)
-}
-
-/// The same, if it is known whether the pages have users.
-#[must_use]
-pub fn warnings_with(config: &Config, has_users: bool) -> Vec<String> {
-    access::risks(&config.current(), has_users)
 }

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 
 use gjallarhorn_client::{Method, Request};
-use gjallarhorn_engine::Matcher;
 
+use super::conditions;
 use super::file::Config;
 use crate::names::{is_name, is_this_machine};
 
@@ -44,8 +44,8 @@ pub(crate) fn complaints(config: &Config, allow_unauthenticated: bool) -> Vec<Co
     }
     for (index, rule) in config.inhibit_rules.iter().flatten().enumerate() {
         for (key, text) in rule.matchers() {
-            if let Err(error) = Matcher::parse(text) {
-                wrong.push(format!("inhibit_rules[{index}].{key}: {error}"));
+            if let Some(mistake) = conditions::mistake(text) {
+                wrong.push(format!("inhibit_rules[{index}].{key}: {mistake}"));
             }
         }
     }
@@ -128,6 +128,15 @@ fn listen(config: &Config, allow_unauthenticated: bool, wrong: &mut Vec<String>)
                  endpoint.basic_auth, or start with --allow-unauthenticated: {address}"
             ));
         }
+    }
+
+    // A proxy passes the requests of other machines to an address of this one.
+    if open && !allow_unauthenticated && !config.is_open() && config.external_url.is_some() {
+        wrong.push(
+            "external_url: anyone who reaches it could end your alerts. Give Alertmanager a token, and then name its file in \
+             endpoint.bearer_token_files"
+                .into(),
+        );
     }
 }
 

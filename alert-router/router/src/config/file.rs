@@ -35,8 +35,8 @@ pub(crate) struct Config {
     /// The URL at which phones reach the router, for links in messages.
     #[serde(deserialize_with = "BaseUrl::optional")]
     pub(crate) external_url: Option<String>,
-    /// Whether muting alerts from a page needs a login, and a reload the token. Without
-    /// this key they do not, and the router warns if other machines can reach it.
+    /// `false` lets everybody who reaches the router mute alerts and reload it. Otherwise a
+    /// page needs a login for that, and a script the token.
     pub(crate) login: Option<bool>,
     /// The URL of Prometheus, for the numbers on the page `/wall`.
     #[serde(deserialize_with = "BaseUrl::optional")]
@@ -182,6 +182,11 @@ impl Config {
         self.partner
             .as_ref()
             .filter(|partner| partner.role != PartnerRole::Witness)
+    }
+
+    /// Whether muting and reloading need a proof.
+    pub(crate) fn needs_login(&self) -> bool {
+        self.login != Some(false)
     }
 
     /// Whether the router listens for other machines.

@@ -5,6 +5,7 @@
 
 mod access;
 mod complaints;
+mod conditions;
 pub(crate) mod deprecated;
 pub mod edit;
 pub(crate) mod file;

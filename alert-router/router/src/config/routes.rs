@@ -7,8 +7,8 @@ use gjallarhorn_service::config::Span;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::Hours;
 use super::matchers::{Matchers, Patterns};
+use super::{Hours, conditions};
 use crate::names::PREVIEW;
 
 const DAY: u64 = 24 * 3600;
@@ -124,12 +124,11 @@ impl RouteNode {
     /// What is wrong with it and its children. `place` is its path in the file, `known` are the
     /// names of the targets.
     pub(super) fn errors(&self, place: &str, known: &BTreeSet<&str>) -> Vec<String> {
-        let unreadable = self
+        let mut errors: Vec<String> = self
             .conditions
             .iter()
-            .filter_map(|text| Matcher::parse(text).err());
-        let mut errors: Vec<String> = unreadable
-            .map(|error| format!("{place}.match: {error}"))
+            .filter_map(|text| conditions::mistake(text))
+            .map(|mistake| format!("{place}.match: {mistake}"))
             .collect();
         let fallback = self.fallback.iter().flat_map(|fallback| &fallback.targets);
         let targets = self.targets.iter().map(|target| ("targets", target));

@@ -10,7 +10,7 @@ const MAIL: &str = "mail: {from: a@example.org, server:";
 
 fn read(text: &str) -> Config {
     let config = parse("router.yaml", text).unwrap_or_else(|error| panic!("{text}: {error}"));
-    assert_eq!(super::complaints(&config, false), [], "{text}");
+    assert_eq!(super::complaints(&config, true), [], "{text}");
     config
 }
 

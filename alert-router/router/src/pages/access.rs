@@ -7,24 +7,19 @@
 //! | the reader of a message | its [`signed`](super::signed) link, which no page shows |
 //! | a browser | the cookie that [`login`](super::login) gives it |
 //!
-//! Without `login: true` a browser needs no proof, as in the releases before that key.
+//! With `login: false` a browser needs no proof.
 
-use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_engine::Timestamp;
-use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, WebConfig, header};
+use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
 use subtle::ConstantTimeEq as _;
 
 use super::signed::Key;
 use super::{field, redirect};
 use crate::auth::Authentication;
-use crate::config::file::Config;
 use crate::shared::Shared;
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::config::{is_open, is_reachable, warnings, warnings_with};
 
 /// Where a browser logs in.
 pub(super) const LOGIN_PATH: &str = "/login";
@@ -39,7 +34,7 @@ pub const LOCAL_HEADER: &str = "x-gjallarhorn-local";
 /// Decides about requests.
 #[derive(Debug)]
 pub struct Access {
-    /// The configuration has `login: true`.
+    /// The configuration does not have `login: false`.
     pub needs_login: bool,
     /// `None` if the state folder cannot be written. No browser can log in then.
     pub key: Option<Key>,
@@ -63,7 +58,7 @@ impl Access {
             (true, _) => Ok(()),
             (false, false) if self.needs_login => Err(Answer::text(
                 401,
-                "this router has `login: true` and no token: run gjallarhorn-router as root on its machine, or give it a token\n",
+                "this router has no token: run gjallarhorn-router as root on its machine, or give it a token\n",
             )),
             _ => self.authentication.require(head),
         }
@@ -163,78 +158,4 @@ impl Access {
 #[must_use]
 pub fn local_proof(key: &Key) -> String {
     key.sign("local")
-}
-
-/// What everybody who reaches the router can do to its alerts, as sentences. `web_config` is the
-/// value of `--web.config.file`. Blocks.
-pub(crate) fn read_risks(config: &Config, web_config: Option<&Path>) -> Vec<String> {
-    risks(
-        config,
-        WebConfig::find(web_config)
-            .ok()
-            .flatten()
-            .is_some_and(|file| file.has_users()),
-    )
-}
-
-/// The same, if it is known whether the pages have users.
-pub(crate) fn risks(config: &Config, has_users: bool) -> Vec<String> {
-    let has_token = config.endpoint.has_secret();
-    let pages = (config.is_reachable() && config.login.is_none() && !(has_users && has_token)).then_some(
-        "Everybody who reaches this router can start a maintenance, silence or close an alert, and reload it. Write `login: true` into its \
-         configuration (Helm: router.login=true) and reload it, or `login: false` if that is intended.",
-    );
-    let webhooks = (config.external_url.is_some() && !has_token).then_some(
-        "Everybody who reaches `external_url` can send webhooks, also false ends of alerts. Set `endpoint.bearer_token_files` \
-         (Helm: router.tokenSecret).",
-    );
-    pages
-        .into_iter()
-        .chain(webhooks)
-        .map(str::to_owned)
-        .collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use gjallarhorn_service::config::parse;
-
-    use super::*;
-
-    #[test]
-    fn a_router_that_others_can_mute_warns() {
-        let token = "endpoint: {bearer_token_files: [/t]}";
-        for (text, has_users, count) in [
-            (String::new(), false, 0),
-            (format!("listen: [':19193']\n{token}"), false, 1),
-            (format!("listen: [':19193']\n{token}"), true, 0),
-            ("listen: [':19193']".into(), true, 1),
-            (
-                format!("listen: [':19193']\n{token}\nlogin: true"),
-                false,
-                0,
-            ),
-            (
-                format!("listen: [':19193']\n{token}\nlogin: false"),
-                false,
-                0,
-            ),
-            (
-                format!("external_url: https://home.example.org/alerts\n{token}"),
-                false,
-                1,
-            ),
-            (
-                "external_url: https://home.example.org/alerts\nlogin: true".into(),
-                false,
-                1,
-            ),
-        ] {
-            assert_eq!(
-                risks(&parse("test", &text).unwrap(), has_users).len(),
-                count,
-                "{text} {has_users}"
-            );
-        }
-    }
 }

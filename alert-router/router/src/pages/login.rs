@@ -102,7 +102,7 @@ impl Login {
         if !self.access.needs_login {
             return Answer::text(
                 409,
-                "this router needs no login: its configuration does not have `login: true`\n",
+                "this router needs no login: its configuration has `login: false`\n",
             );
         }
         let Some(code) = Code::new(Instant::now()).filter(|_| self.access.key.is_some()) else {

@@ -27,7 +27,6 @@ struct Page<'a> {
     muted: Vec<Entry>,
     /// The hosts that a person works on, and until when.
     maintenance: Vec<(String, Timestamp)>,
-    warnings: Vec<String>,
     targets: Vec<(TargetName, TargetStatus)>,
     senders: BTreeMap<String, (&'static str, String)>,
     journal: JournalState,
@@ -72,7 +71,6 @@ fn page_with(shared: &Shared, muted: Listing) -> String {
         .maintenance(now)
         .map(|(host, until)| (host.to_owned(), until))
         .collect();
-    let warnings = shared.site().warnings.clone();
     let has_delivered = |(_, target): &(_, TargetStatus)| target.last_delivery_at.is_some();
     let gets_through = targets.iter().all(has_delivered) && maintenance.is_empty();
     let title = title(&troubles, unsent, problems.len(), gets_through);
@@ -84,7 +82,6 @@ fn page_with(shared: &Shared, muted: Listing) -> String {
         arriving: muted.arriving_lines(),
         muted: muted.entries,
         maintenance,
-        warnings,
         targets,
         senders,
         journal: shared.journal(),

@@ -42,7 +42,8 @@ fn write(folder: &Path, text: String) {
     }
 }
 
-/// The copy of this source's file. Blocks.
+/// The copy of this source's file. It has passed the checks of the release that stored it, and a
+/// newer check must not keep it from running. Blocks.
 pub(crate) fn load(source: &Source) -> Option<Content> {
     let path = state_dirs(source)
         .into_iter()
@@ -56,7 +57,14 @@ pub(crate) fn load(source: &Source) -> Option<Content> {
         path: Some(path),
         ..source.clone()
     };
-    copy.content().ok()
+    let content = copy.unchecked().ok()?;
+
+    // The flags are not part of the copy, and may have changed.
+    let is_unprotected = content.config.is_open() && !content.config.endpoint.has_secret();
+    if is_unprotected && !source.allow_unauthenticated {
+        return None;
+    }
+    Some(content)
 }
 
 /// What is wrong if a configuration reaches nobody, and the copy reaches somebody. An empty or cut

@@ -7,9 +7,8 @@ use std::sync::Arc;
 use anyhow::{Context, Result};
 use gjallarhorn_engine::{Limits, Part, TargetName, Timestamp};
 use gjallarhorn_service::health::Health;
-use gjallarhorn_service::http::{About, Answer, Head, Route, Site, WebConfig, page};
+use gjallarhorn_service::http::{About, Answer, Head, Route, Site, page};
 use tokio::task::JoinSet;
-use tracing::warn;
 
 use super::running::Running;
 use super::settings::{Settings, without_secret};
@@ -26,7 +25,7 @@ use crate::graph::Graphs;
 use crate::ledger::LedgerError;
 use crate::ledger::reader::LedgerReader;
 use crate::pages::Controls;
-use crate::pages::access::{self, Access};
+use crate::pages::access::Access;
 use crate::pages::actions::Actions;
 use crate::pages::alert::AlertPages;
 use crate::pages::login::Login;
@@ -65,7 +64,7 @@ impl Parts {
         let prometheus =
             Arc::new(Prometheus::from_config(config, credentials).context("prometheus")?);
         let access = Arc::new(Access {
-            needs_login: config.login == Some(true),
+            needs_login: config.needs_login(),
             key: Key::open(&config.state_dir).ok(),
             authentication: endpoint.authentication.clone(),
             shared: shared.clone(),
@@ -178,12 +177,6 @@ async fn configure(settings: &Settings, shared: &Shared, events: &EventSender) -
         Some(Ok(url)) if url.has_host() => url.path().trim_end_matches('/').to_owned(),
         _ => String::new(),
     };
-    site.has_users = settings
-        .web_config
-        .as_ref()
-        .is_some_and(WebConfig::has_users);
-    site.warnings = access::risks(config, site.has_users);
-    site.warnings.iter().for_each(|warning| warn!("{warning}"));
     Ok(())
 }
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_service::config::{config_file, load, load_with_text};
+use gjallarhorn_service::config::{ConfigError, config_file, load, load_with_text};
 use gjallarhorn_service::secret::environment;
 use tokio::task::JoinSet;
 use tracing::info;
@@ -83,32 +83,41 @@ impl Source {
     /// # Errors
     /// In whole sentences: what is wrong and where.
     pub(crate) fn content(&self) -> Result<Content, Box<dyn Error + Send + Sync>> {
-        let file = self.file();
-        let (mut config, text) = match &file {
-            Some(path) => load_with_text::<Config>(path)?,
-            None => Default::default(),
-        };
-        if !self.overrides.listen.is_empty() {
-            config.listen.clone_from(&self.overrides.listen);
-        }
-        if let Some(directory) = &self.overrides.state_dir {
-            config.state_dir.clone_from(directory);
-        }
-        let wrong = complaints(&config, self.allow_unauthenticated);
+        let content = self.unchecked()?;
+        let wrong = complaints(&content.config, self.allow_unauthenticated);
         if wrong.is_empty() {
-            return Ok(Content {
-                config,
-                text,
-                warnings: self.warnings(),
-            });
+            return Ok(content);
         }
-        let place = file.map_or_else(String::new, |path| format!("{}: ", path.display()));
+
+        let place = self
+            .file()
+            .map_or_else(String::new, |path| format!("{}: ", path.display()));
         Err(wrong
             .iter()
             .map(|complaint| format!("{place}{complaint}"))
             .collect::<Vec<_>>()
             .join("\n")
             .into())
+    }
+
+    /// Reads the configuration, and checks only its keys and the types of their values.
+    pub(super) fn unchecked(&self) -> Result<Content, ConfigError> {
+        let (mut config, text) = match self.file() {
+            Some(path) => load_with_text::<Config>(&path)?,
+            None => Default::default(),
+        };
+
+        if !self.overrides.listen.is_empty() {
+            config.listen.clone_from(&self.overrides.listen);
+        }
+        if let Some(directory) = &self.overrides.state_dir {
+            config.state_dir.clone_from(directory);
+        }
+        Ok(Content {
+            config,
+            text,
+            warnings: self.warnings(),
+        })
     }
 
     /// Only the keys of [`Source::content`].

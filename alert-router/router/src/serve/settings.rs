@@ -151,10 +151,19 @@ impl Loader {
         let mut certificates = last.config.certificate_files();
         certificates.retain(|path| is_certificate(path));
         let credentials = Credentials::read_available(&last.config.secret_files(), &certificates);
-        // Without a target, nobody would hear of the fault.
-        if !has_usable_target(&last.config, &credentials) {
+
+        // Without a target, nobody would hear of the fault. But a file that never had one, and that
+        // only a newer check refuses, loses nothing.
+        let is_unchanged = self
+            .source
+            .unchecked()
+            .is_ok_and(|file| file.text == last.text);
+        let loses_nothing =
+            refusal.is_in_file && is_unchanged && last.config.remote_targets().next().is_none();
+        if !has_usable_target(&last.config, &credentials) && !loses_nothing {
             return None;
         }
+
         let web_config = WebConfig::find(self.web_file.as_deref());
         let fault = if web_config.is_ok() && all_credentials(&last.config).is_ok() {
             refusal.fault()

@@ -24,7 +24,7 @@ Examples:
   sudo gjallarhorn-router status                      the hosts, what is open, and whether alerts arrive
   gjallarhorn-router alerts                           all alerts with their thresholds, waiting times and severities
   sudo gjallarhorn-router alerts apply                use what you have changed in /etc/gjallarhorn/alerts.yaml
-  gjallarhorn-router send-test                        one message of each severity to every target: did it ring?
+  gjallarhorn-router send-test                        one message of each severity, by the routes: did it ring?
   gjallarhorn-router explain ZfsPoolDegraded          what was received, decided and sent, from the journal
   gjallarhorn-router explain                          what went wrong lately
   gjallarhorn-router history                          which alerts fired in the last seven days, and which most often
@@ -172,8 +172,8 @@ pub(crate) enum Command {
     },
     /// Print a code with which a browser logs in to the router's pages
     ///
-    /// With `login: true` in the configuration, the pages that mute alerts ask for it, once in each
-    /// browser. Asks the router on this machine, so run it with sudo.
+    /// The pages that mute alerts ask for it, once in each browser. Asks the router on this
+    /// machine, so run it with sudo.
     Login,
     /// Print what a phone, Discord or a mail reader would show of a webhook
     Render {
@@ -189,10 +189,10 @@ pub(crate) enum Command {
     },
     /// Send one message of each severity, marked as a test: does your phone ring?
     ///
-    /// Exit code 0 if every target accepted every message, 1 if one did not or if there is no
-    /// target.
+    /// The messages go where the routes send them. Exit code 0 if every target accepted its
+    /// messages, 1 if one did not or if the critical one goes to nobody.
     SendTest {
-        /// Names of targets in the configuration [default: all]
+        /// Send all three to these targets, whatever the routes say
         #[arg(value_name = "TARGET")]
         targets: Vec<String>,
     },

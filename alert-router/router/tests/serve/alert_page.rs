@@ -79,7 +79,7 @@ fn every_list_leads_to_the_page_with_cause_consequences_and_filled_commands() {
 
 #[test]
 fn a_person_can_be_on_an_alert_of_the_router_itself_but_cannot_silence_it() {
-    let router = Router::with_token("");
+    let router = Router::with_token("login: false\n");
     assert_eq!(
         router
             .ask_with("POST", "/v1/alertmanager", TOKEN, "no webhook")

@@ -44,7 +44,7 @@ pub(super) fn form(page: &str) -> String {
 
 #[test]
 fn only_a_browser_that_has_logged_in_starts_a_maintenance() {
-    let mut router = Router::with_token("login: true\n");
+    let mut router = Router::with_token("");
     let path = "/maintenance/odin/30?from=wall";
     let (status, head, _) = router.ask_with("GET", path, "", "");
     assert!(
@@ -97,7 +97,7 @@ fn only_a_browser_that_has_logged_in_starts_a_maintenance() {
 
 #[test]
 fn without_a_token_only_commands_on_its_machine_change_the_router() {
-    let mut router = Router::prepare(&format!("{AT_ONCE}login: true\n"));
+    let mut router = Router::prepare(AT_ONCE);
     router.start();
     for path in [
         "/v1/login",
@@ -124,8 +124,8 @@ fn without_a_token_only_commands_on_its_machine_change_the_router() {
 }
 
 #[test]
-fn no_page_shows_a_signed_link_and_an_open_router_warns() {
-    let router = Router::with_token("external_url: http://pi.lan:19193\n");
+fn no_page_shows_a_signed_link_even_if_the_login_is_off() {
+    let router = Router::with_token("external_url: http://pi.lan:19193\nlogin: false\n");
     assert_eq!(
         router
             .ask_with("POST", "/v1/alertmanager", TOKEN, &webhook("Tank"))
@@ -168,24 +168,13 @@ fn no_page_shows_a_signed_link_and_an_open_router_warns() {
             .1
             .contains("works only in the message")
     );
-    assert!(
-        router
-            .ask("GET", "/", "")
-            .1
-            .contains("Everybody who reaches this router can start a maintenance")
-    );
-    assert_eq!(
-        router.ask("POST", "/-/reload", "").0,
-        200,
-        "as in the releases"
-    );
+    assert_eq!(router.ask("POST", "/-/reload", "").0, 200);
 }
 
 /// Follows all links, as a browser behind a proxy that passes on only the paths below `/alerts`.
 #[test]
 fn every_link_stays_below_the_path_of_a_proxy() {
-    let router =
-        Router::with_token("external_url: https://home.example.org/alerts/\nlogin: true\n");
+    let router = Router::with_token("external_url: https://home.example.org/alerts/\n");
     let runbook = "\"runbook_url\": \"/runbooks/ZfsPoolDegraded\", \"summary\"";
     router.ask_with(
         "POST",

@@ -26,7 +26,7 @@ fn hostile(name: &str, state: &str, now: i64) -> Value {
 #[test]
 #[expect(clippy::disallowed_methods, reason = "the router uses the same clock")]
 fn hostile_labels_stay_text_on_every_page() {
-    let router = Router::with_token("external_url: http://pi.lan\n");
+    let router = Router::with_token("external_url: http://pi.lan\nlogin: false\n");
     let now = jiff::Timestamp::now().as_second();
     let cause = hostile("ZfsPoolSuspended", "fault", now);
     let consequence = [

@@ -40,7 +40,6 @@ use super::cli::{CheckOptions, Options};
 use super::{FAILED, WRONG, complain, print, read_config, running, serve, setup};
 use crate::api::{command_limits, plain_page};
 use crate::config::file::Config;
-use crate::pages;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::serve::{heartbeat, last_good};
 use chain::Chain;
@@ -74,10 +73,6 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
         ..Tally::default()
     };
     let mut warnings = source.warnings();
-    warnings.extend(pages::access::read_risks(
-        &config,
-        options.web_config.as_deref(),
-    ));
     warnings.extend(Proxies::from_environment(&environment).warnings());
     warnings.extend(is_on_zfs(&config.state_dir).then(|| ON_ZFS.to_owned()));
     tally.say("configuration", warnings.into_iter().map(Finding::warning));

@@ -49,6 +49,8 @@ pub(super) fn source(path: &Path) -> Source {
     let path = path.exists().then(|| path.to_owned());
     Source {
         path,
+        // `setup` adds the token that a file lacks.
+        allow_unauthenticated: true,
         ..Source::default()
     }
 }

@@ -119,7 +119,7 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
     files::left_to_person(path, &edited)?;
     if !flags.dry_run {
         ring(path, flags)?;
-        if new.login == Some(true) {
+        if new.is_reachable() && new.needs_login() {
             print(LOGIN);
         }
     }

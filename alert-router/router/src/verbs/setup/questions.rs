@@ -60,9 +60,6 @@ pub(super) fn ask_all(
         flags,
     )?;
     servers::find_all(config, asks)?;
-    if config.is_reachable() {
-        config.login.get_or_insert(true);
-    }
     ask_heartbeat(config, setup, flags)
 }
 

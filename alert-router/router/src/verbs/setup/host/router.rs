@@ -52,9 +52,6 @@ pub(super) fn ask(
         new.listen = vec![format!(":{port}")];
     }
     new.external_url = machine::external_url(&new, flags, record);
-    if new.is_reachable() && !old.is_reachable() {
-        new.login.get_or_insert(true);
-    }
     // Before anything is installed.
     let (_, edited) = files::changes(path, old, &new, &setup)?;
     files::left_to_person(path, &edited)?;

@@ -1,0 +1,2 @@
+external_url: https://home.example.org/alerts
+#> external_url: anyone who reaches it could end your alerts. Give Alertmanager a token, and then name its file in endpoint.bearer_token_files
