@@ -33,8 +33,7 @@ services:
     command: [serve]
     ports: ["19193:19193"]
     environment:
-      # The quiet hours are by this time zone.
-      TZ: ${TZ:-UTC}
+      TZ: ${TZ:?The quiet hours need your time zone. Write a line such as TZ=Europe/Berlin into the file .env}
     secrets: [token, discord-url]
     volumes:
       # The whole folder, so that it sees the router.yaml and alerts.yaml that an editor has replaced. `secrets` is closed to its user.
@@ -48,9 +47,8 @@ services:
       - --config.file=/etc/alertmanager/alertmanager.yml
       - --storage.path=/alertmanager
       - --cluster.listen-address=
-    # It has no password, and neither has Prometheus.
-    ports: ["127.0.0.1:9093:9093"]
-    secrets: [token]
+    # It has no password, so it gets no port: before Docker 28, the local network can reach one that is published on 127.0.0.1.
+    secrets: [token, discord-url]
     volumes:
       - ./alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro
       - alertmanager:/alertmanager
@@ -61,6 +59,7 @@ services:
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
+    # Without the flags for its admin and lifecycle APIs, it can only be read.
     ports: ["127.0.0.1:9090:9090"]
     extra_hosts: ["host.docker.internal:host-gateway"]
     depends_on:

@@ -101,6 +101,7 @@ fn compose_carries_an_alert_to_the_phone_in_docker() -> Result<()> {
         ),
         &[],
     )?;
+    compose(&manual("TZ=")?, &[])?;
     compose(&manual("compose up")?, &[])?;
     let discord = home.discord.address();
     host.shell(&format!(
