@@ -73,7 +73,15 @@ for values in "$chart"/ci/*.yaml "$outside"; do
 done
 refused 'privilegd is not allowed' --set exporter.privilegd=true
 refused 'monitoring.namespace' --set 'monitoring.namespace=My Stack'
-refused 'needs router.tokenSecret' --set router.nodePort=30193
+refused 'router.nodePort needs router.tokenSecret' --set router.nodePort=30193
+refused 'router.config.external_url needs router.tokenSecret' --set router.config.external_url=http://pi.lan
+refused 'router.standby.nodePort needs' --set router.standby.enabled=true,router.standby.nodePort=30194
+refused 'router.standby.config.external_url needs' --set router.standby.enabled=true,router.standby.config.external_url=http://pi.lan
+refused 'networkPolicy.enabled=false needs router.tokenSecret' --set networkPolicy.enabled=false
+router --set 'router.config.external_url=http://pi.lan,router.config.endpoint.bearer_token_files={/etc/gjallarhorn/secrets/own/token}'
+has secrets/own/token "a token in the router's own configuration is lost"
+render --set router.enabled=false,router.config.external_url=http://pi.lan,networkPolicy.enabled=false,monitoring.rules.enabled=false
+has '"http://pi.lan/runbooks/' "the dashboards cannot link to a router outside the cluster"
 
 render --set 'monitoring.rules.disabled={PiThrottled}' --set monitoring.dashboards.enabled=false
 lacks PiThrottled "a disabled alert leaves a rule behind"
@@ -82,6 +90,8 @@ has 'alert: PiTooHot' "a disabled alert takes others with it"
 router
 has 'login: true' "everybody who reaches the router can mute alerts"
 has 'expect_rules: true' "a Prometheus that does not select the rules is not reported"
+has 'watchdog_after: 10m' "a router that has never got a Watchdog alert is silent"
+has allow-unauthenticated "the webhooks of a stack without the token are refused"
 lacks standby "one router is not the default"
 first=$out
 router
@@ -89,14 +99,20 @@ router
 router --set router.login=false
 has 'login: false' "the login cannot be turned off"
 router --set router.login=null
-lacks login: "the values of 0.1.0 get a login"
+has 'login: true' "with the values of 0.1.0, everybody can mute alerts"
 router --set image.tag=0.1.0
 lacks login: "an image of 0.1.0 gets a login"
-router --set monitoring.enabled=false
-lacks expect_rules "rules are expected that the chart does not install"
+for values in image.tag=0.6.0 image.tag=latest monitoring.enabled=false; do
+  router --set $values
+  has 'expect_rules: true' "with $values, rules that are not loaded are not reported"
+done
+router --values "$chart/ci/router-values.yaml"
+lacks expect_rules "a router for the alerts of other projects expects our rules"
+router --set monitoring.rules.enabled=false
+lacks expect_rules "rules are expected that the user has turned off"
 router --set router.standby=null
 lacks standby "the values of 0.1.0 get a standby"
-router --set router.standby.enabled=true --set router.config.external_url=http://pi.lan
+router --set router.standby.enabled=true,router.tokenSecret=token --set router.config.external_url=http://pi.lan
 [[ $out == *'role: primary'*'role: standby'*podAntiAffinity* && $out != *pi.lan*pi.lan* ]] ||
   fail "the standby is not on another node, or has the links of the primary"
 
@@ -151,7 +167,7 @@ local_images() { # HELM ARGUMENTS...
 local_images
 local_images --set image.registry=ghcr.io/gjallarhorn
 
-render --set router.config.external_url=http://pi.lan
+render --set router.config.external_url=http://pi.lan,router.tokenSecret=token
 has '"http://pi.lan/runbooks/' "no dashboard links to the router's runbooks"
 
 mention() { echo "router: {config: {discord: {phone: {mentions: {critical: {roles: [$1]}}}}}}" >"$work/mention.yaml"; }

@@ -104,7 +104,8 @@ router:
   # Secrets that the configuration needs. Each is mounted at /etc/gjallarhorn/secrets/NAME.
   secrets: []
   # A Secret with the bearer token that Alertmanager sends, in the key `token`. Without it, the router accepts webhooks from the
-  # namespaces in `networkPolicy.namespaces` without authentication.
+  # namespaces in `networkPolicy.namespaces` without authentication. `nodePort`, an `external_url` and `networkPolicy.enabled: false` need
+  # it. Give Alertmanager the token first: docs/kubernetes.md#the-token in the sources
   tokenSecret: ""
   # Only a browser that has logged in can start a maintenance or close an alert, and scripts need the token. It needs no Secret:
   # `gjallarhorn-router login` in the pod prints a code. false: everybody who reaches the router may do this.
@@ -173,6 +174,7 @@ monitoring:
     namespace: ""
 
 networkPolicy:
+  # false needs `router.tokenSecret`.
   enabled: true
   # The namespaces of Prometheus and Alertmanager. That of `monitoring` is added.
   namespaces: [observability, monitoring]

@@ -1,5 +1,6 @@
 # Only the router, without the Prometheus operator.
 discordSecret: discord
+router: {tokenSecret: token}
 exporter: {enabled: false}
 quorum: {enabled: false}
 monitoring: {enabled: false}

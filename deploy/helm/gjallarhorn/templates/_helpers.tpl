@@ -105,6 +105,16 @@ affinity: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
+{{/* Refuses a value, given by its name, that lets others reach a router without a token. */}}
+{{- define "gjallarhorn.needsToken" -}}
+{{- fail (printf `%s needs router.tokenSecret: without a token, everybody who reaches the router can end alerts.
+In this order, no webhook is refused:
+  1. Store one token in the key "token" of a Secret "token", in the namespaces of the router and of Alertmanager.
+  2. Let Alertmanager send it, and wait for its new pod. A router without a token accepts any.
+  3. Set router.tokenSecret=token.
+The commands are in docs/kubernetes.md#the-token in the sources.` .) }}
+{{- end }}
+
 {{/* The flag for the Secret with TLS and users. */}}
 {{- define "gjallarhorn.webFlag" -}}
 {{ with .Values.web.secret }}, --web.config.file=/etc/gjallarhorn/secrets/{{ . }}/web.yaml{{ end }}

@@ -9,22 +9,26 @@
 {{- with .tokenSecret }}
 {{- $_ := set $defaults "endpoint" (dict "bearer_token_files" (list (printf "/etc/gjallarhorn/secrets/%s/token" .))) }}
 {{- end }}
-{{- /* `--reuse-values` of an older chart has no `login`, and the router then warns. The image of 0.1.0 refuses the key. */}}
-{{- if and (kindIs "bool" .login) (ne (toString $.Values.image.tag) "0.1.0") }}
-{{- $_ := set $defaults "login" .login }}
-{{- end }}
-{{- /* If the operator does not select the rules, its own Watchdog alert still arrives. An image with another tag may not know the key. */}}
-{{- with $.Values.monitoring }}
-{{- if and .enabled .rules.enabled (not (has "Watchdog" .rules.disabled)) (not $.Values.image.tag) }}
-{{- $_ := set $defaults "senders" (dict "alertmanager" (dict "expect_rules" true)) }}
-{{- end }}
-{{- end }}
 {{- if and $.Values.monitoring.enabled (not (include "gjallarhorn.hasOldImage" $)) }}
 {{- $defaults = merge $defaults (include "gjallarhorn.stack" $ | fromYaml).servers }}
 {{- end }}
+{{- /* The image of 0.1.0 refuses these keys. */}}
+{{- if ne (toString $.Values.image.tag) "0.1.0" }}
+{{- /* Before 0.7.0, which `image.tag` may name, the router needs a login only with this key. */}}
+{{- $_ := set $defaults "login" (ne (toString .login) "false") }}
+{{- /* If the operator does not select the rules, its own Watchdog alert still arrives. Without the operator, the exporters need them too. */}}
+{{- $needsRules := or $.Values.monitoring.enabled $.Values.exporter.enabled $.Values.quorum.enabled $.Values.backup.enabled }}
+{{- if and $needsRules $.Values.monitoring.rules.enabled (not (has "Watchdog" $.Values.monitoring.rules.disabled)) }}
+{{- $_ := set $defaults "senders" (dict "alertmanager" (dict "expect_rules" true)) }}
+{{- /* A router that cannot ask Alertmanager misses the first Watchdog alert only with this key. It is the usual wait for a later one. */}}
+{{- if not (or $defaults.alertmanagers .config.alertmanagers) }}
+{{- $_ := set $defaults "timing" (dict "watchdog_after" "10m") }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- /* Quiet hours in UTC would hold back warnings by day in much of the world. */}}
 {{- if not .timeZone }}
-{{- $_ := set $defaults "timing" (dict "quiet_hours" "off") }}
+{{- $defaults = merge $defaults (dict "timing" (dict "quiet_hours" "off")) }}
 {{- end }}
 {{- range $target, $discord := .config.discord }}
 {{- $ids := list ($discord).thread_id }}
@@ -65,6 +69,13 @@
 {{- end }}
 {{- end }}
 {{- $config = mergeOverwrite $own $config }}
+{{- /* Without a secret, only the NetworkPolicy keeps others from sending the end of an alert. */}}
+{{- if not (or ($config.endpoint).bearer_token_files ($config.endpoint).basic_auth) }}
+{{- $key := replace "-" "." $component }}
+{{- if $values.nodePort }}{{ include "gjallarhorn.needsToken" (print $key ".nodePort") }}{{ end }}
+{{- if $config.external_url }}{{ include "gjallarhorn.needsToken" (print $key ".config.external_url") }}{{ end }}
+{{- if not $.Values.networkPolicy.enabled }}{{ include "gjallarhorn.needsToken" "networkPolicy.enabled=false" }}{{ end }}
+{{- end }}
 {{- /* Its volume may bind it to one node, so it has to start there with a full disk too. */}}
 {{- $full := dict "key" "node.kubernetes.io/disk-pressure" "operator" "Exists" "effect" "NoSchedule" }}
 {{- $values = set (deepCopy $values) "tolerations" (append (default list $values.tolerations) $full) }}
@@ -89,7 +100,6 @@ spec:
   selector: {{- include "gjallarhorn.selector" $scope | nindent 4 }}
   ports: [{name: http, port: 19193, targetPort: http{{ with .nodePort }}, nodePort: {{ . }}{{ end }}}]
   {{- if .nodePort }}
-  {{- $_ := required "router.nodePort needs router.tokenSecret: without a token, everybody in your network could send alerts" .tokenSecret }}
   type: NodePort
   {{- end }}
 ---

@@ -22,6 +22,7 @@ data:
         expect_rules: true
     timing:
       quiet_hours: "off"
+      watchdog_after: 10m
 ---
 apiVersion: v1
 kind: Service
@@ -64,7 +65,7 @@ spec:
         app.kubernetes.io/component: router
         app.kubernetes.io/version: "0.7.0"
       annotations:
-        checksum/config: 46025e9366dd666d34b4ad745038737699269e251d1d253cebd922f6b689fdf5
+        checksum/config: ca9db7c469964ed402bffee3d581276c4da250499454d7930d7fc8e5594cda35
     spec:
       enableServiceLinks: false
       tolerations:
