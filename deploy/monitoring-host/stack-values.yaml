@@ -1,9 +1,7 @@
 # Values of kube-prometheus-stack for a cluster that a monitoring host watches: docs/monitoring-host-and-cluster.md
-# Give them after deploy/cluster/parts/monitoring/microk8s-values.yaml.
+# Give them after the values of deploy/helm/stack-values with `tokenSecret=gjallarhorn-token`, which mount the token.
 
 alertmanager:
-  alertmanagerSpec:
-    secrets: [gjallarhorn-token]
   config:
     receivers:
       # The monitoring host reports its own router.
@@ -14,6 +12,19 @@ alertmanager:
           - url: http://192.168.1.10:19193/v1/alertmanager/cluster
             send_resolved: true
             http_config: {authorization: {credentials_file: /etc/alertmanager/secrets/gjallarhorn-token/token}}
+
+# The router misses a Watchdog only after the first one. This reports that there has been none.
+additionalPrometheusRulesMap:
+  gjallarhorn:
+    groups:
+      - name: rules-of-the-chart
+        rules:
+          - alert: ClusterRulesNotLoaded
+            expr: absent_over_time(ALERTS{alertname="Watchdog", severity="info"}[1d])
+            for: 15m
+            labels: {severity: critical}
+            annotations:
+              summary: "cluster: Gjallarhorn's alert rules are not loaded, no app is watched. Check monitoring.labels of the chart"
 
 defaultRules:
   rules:

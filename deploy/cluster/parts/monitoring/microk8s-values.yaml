@@ -1,4 +1,5 @@
 # Values of kube-prometheus-stack for Gjallarhorn, also for the addon `observability` of MicroK8s.
+# With volumes and a retention, for a stack that has none or got them from this file. For any other: docs/gitops.md in the sources.
 
 # Only on MicroK8s: it runs these in one process and has dqlite instead of etcd. Their alerts would always fire.
 kubeControllerManager: {enabled: false}
@@ -60,7 +61,6 @@ prometheus-node-exporter:
 
 prometheus:
   prometheusSpec:
-    # If your Prometheus has a volume already, delete `storageSpec` and `retentionSize`: it would delete all metrics above 8 GB.
     # Without a volume, each new pod loses all metrics, and with them the memory of open alerts.
     storageSpec: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}}}
     # A volume of hostpath-storage has no limit of its own.
@@ -72,7 +72,7 @@ alertmanager:
   # Some examples turn it off.
   enabled: true
   alertmanagerSpec:
-    # For the silences. Delete this if it has a volume already.
+    # For the silences.
     storage: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
     # The Secret with which Alertmanager itself tells you that the router is down. Its key `url` is your Discord webhook with /slack at its end.
     volumes: [{name: router-down, secret: {secretName: router-down, optional: true}}]

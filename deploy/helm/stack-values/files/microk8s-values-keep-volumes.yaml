@@ -1,0 +1,1 @@
+../../gjallarhorn/files/microk8s-values-keep-volumes.yaml

@@ -1,0 +1,1 @@
+../../gjallarhorn/templates/_stack-values.tpl
