@@ -211,16 +211,14 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         types(host, &others[1], &[("this one? [y/N]", "")])?;
     }
     types(&hosts[0], &first[0], &[])?;
-    let mut answers = vec![
+    let answers = [
         ("URL, token or address", webhook_url),
+        ("reactions on? [y/N]", "y"),
+        ("weekly report? [Y/n]", ""),
         ("with apt? [Y/n]", ""),
         ("services? [Y/n]", ""),
         ("ring? [Y/n]", ""),
     ];
-    if !types(&hosts[0], "gjallarhorn-router --version", &[])?.contains(" 0.2.0") {
-        answers.insert(1, ("reactions on? [y/N]", "y"));
-        answers.insert(2, ("weekly report? [Y/n]", ""));
-    }
     let screen = types(&hosts[0], &first[1], &answers)?;
     ensure!(
         screen.matches("]: ").count() == answers.len(),

@@ -3,7 +3,6 @@
 use anyhow::Result;
 use gjallarhorn_rig::chain::{Router, Wiring};
 use gjallarhorn_rig::discord::{Fault as DiscordFault, Limits, Peer};
-use gjallarhorn_rig::http;
 use gjallarhorn_rig::smtp::{Fault, Scripted};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::webhook::{Alert, body};

@@ -16,6 +16,7 @@ mod house;
 mod judge;
 mod own_faults;
 mod phone;
+mod upgrade;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -23,6 +24,7 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use gjallarhorn_rig::peer::given;
 use gjallarhorn_rig::wait::{never, unix_now, until};
+use gjallarhorn_suite::LAST_RELEASE;
 
 use crate::installed::{add_disk, packages, packages_in};
 use events::{Event, Fault, Host, Kind, Start};
@@ -94,30 +96,27 @@ mod long {
     }
 
     #[test]
-    #[ignore = "needs root, the packages and GJALLARHORN_RELEASES, and takes an hour"]
-    fn after_an_upgrade_from_the_last_release() -> Result<()> {
-        let release = PathBuf::from(given("GJALLARHORN_RELEASES")?).join("f97d868a");
+    #[ignore = "needs root, the packages and GJALLARHORN_RELEASES, and takes 15 minutes"]
+    fn an_upgrade_from_the_last_release_while_alerts_fire() -> Result<()> {
+        let release = PathBuf::from(given("GJALLARHORN_RELEASES")?).join(LAST_RELEASE);
         let mut life = Life::begin("trixie", packages_in(&house::pack(&release)?, "amd64")?)?;
         life.play(&Event::AllTold)?;
+        let before = upgrade::Before::note(&mut life.house)?;
+
         life.house.give_packages(&packages("amd64")?)?;
-        Host::ALL
-            .into_iter()
-            .try_for_each(|host| life.play(&Event::Upgrade(host)))?;
+        for host in Host::ALL {
+            life.play(&Event::Upgrade(host))?;
+        }
         // `check` reports a scrape that has met a restart, until the next scrape.
         life.play(&Event::Pause(30))?;
-        let said = life.house.check()?;
-        ensure!(
-            said.contains("stays dead after a reboot") && said.contains("silence and send alerts"),
-            "{said}"
-        );
-        life.play(&Event::SetUpAgain)?;
-        // Nothing shows who has installed node_exporter, so it only gets a warning.
-        ensure!(
-            life.house.open_ports()? == ["19134", "19193", "9100"],
-            "open: {:?}",
-            life.house.open_ports()?
-        );
-        life.live(&events::seeded(4, 30))
+        life.house.check()?;
+
+        // The judge also refuses a second ring for the alerts that were open.
+        life.live(&[Event::Fail(Fault {
+            host: Host::Odin,
+            kind: Kind::NoRedundancy,
+        })])?;
+        before.ensure_all_works(&mut life.house)
     }
 }
 
@@ -317,7 +316,6 @@ impl Life {
             }
             Event::NewLetter => self.house.change_letter()?,
             Event::Upgrade(host) => self.house.upgrade(*host)?,
-            Event::SetUpAgain => self.house.set_up("")?,
             Event::AddGuest => {
                 self.house.start(Host::Guest, 0)?;
                 self.house.set_up(Host::Guest.name())?;

@@ -130,8 +130,6 @@ pub(super) enum Event {
     },
     /// The packages in `dist` are installed, also if they are there already.
     Upgrade(Host),
-    /// `setup` without hosts.
-    SetUpAgain,
     AddGuest,
     RemoveGuest,
     /// The monitoring host dies, and a new one with another address gets its saved files.
