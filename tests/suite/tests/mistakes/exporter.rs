@@ -2,12 +2,14 @@
 
 mod host;
 
+use std::fs;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::chain::{Pace, World};
 use gjallarhorn_rig::discord::Message;
 use gjallarhorn_rig::wait::until;
+use serde_json::json;
 
 use super::{Files, MISTAKES, Mistake, WHENS, When};
 use host::{FILE, Host, Installed, SECRET};
@@ -172,6 +174,47 @@ fn in_the_pod_of_each_node() -> Result<()> {
 #[ignore = "needs root, Helm, Prometheus and postfix, and takes 4 minutes"]
 fn in_the_pod_for_backups() -> Result<()> {
     play(&Installed::pod("backup")?)
+}
+
+/// `lost` is a valid file without backups, and `dropped` one that has none on purpose.
+fn lose_the_backups(installed: &Installed, lost: &str, dropped: &str) -> Result<()> {
+    let mut host = Host::start(installed)?;
+    let watched = host.watched()?;
+
+    fs::write(host.path(FILE), lost)?;
+    let is_refused = || host.is_faulty().ok().filter(|is| *is);
+    until("the refusal", NOTICED, is_refused).with_context(|| host.log())?;
+    ensure!(host.watched()? == watched, host.log());
+
+    host.restart()?;
+    ensure!(host.is_faulty()? && host.watched()? == watched, host.log());
+    let (is_good, said) = host.check()?;
+    let words = [FILE, "has lost its last backup target", "`targets: {}`"];
+    ensure!(!is_good && words.iter().all(|one| said.contains(one)), said);
+
+    fs::write(host.path(FILE), dropped)?;
+    host.restart()?;
+    let has_backup = host.watched()?.iter().any(|line| line.contains("photos"));
+    ensure!(!host.is_faulty()? && !has_backup, host.log());
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root, and takes a minute"]
+fn the_package_drops_its_last_backup_only_on_purpose() -> Result<()> {
+    let dropped = "backup:\n  targets: {}\n";
+    lose_the_backups(&Installed::package()?, "zfs: {interval: 1m}\n", dropped)
+}
+
+#[test]
+#[ignore = "needs root and Helm, and takes 2 minutes"]
+fn a_pod_drops_its_last_backup_only_on_purpose() -> Result<()> {
+    for component in ["backup", "exporter"] {
+        let lost = Installed::pod_with(component, &json!({}))?.configuration;
+        let dropped = Installed::pod_with(component, &json!({"targets": {}}))?.configuration;
+        lose_the_backups(&Installed::pod(component)?, &lost, &dropped)?;
+    }
+    Ok(())
 }
 
 /// Without the phone: these hosts have no cluster, which is an alert of its own.

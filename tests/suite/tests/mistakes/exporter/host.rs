@@ -31,7 +31,7 @@ exec /usr/sbin/chroot . /usr/bin/setpriv --reuid="$2" --regid="$2" --clear-group
 /// How the exporter is installed.
 #[derive(Clone)]
 pub(super) struct Installed {
-    configuration: String,
+    pub(super) configuration: String,
     /// Those after the verb.
     flags: Vec<String>,
     variables: Vec<String>,
@@ -63,7 +63,12 @@ impl Installed {
 
     /// The pod of a component. Only that for backups can mount a Secret of the user.
     pub(super) fn pod(component: &str) -> Result<Installed> {
-        let backup = &yaml_serde::from_str::<Value>(BACKUP)?["backup"];
+        let file: Value = yaml_serde::from_str(BACKUP)?;
+        Installed::pod_with(component, &file["backup"])
+    }
+
+    /// The same with this value of `backup.config`.
+    pub(super) fn pod_with(component: &str, backup: &Value) -> Result<Installed> {
         let values = json!({
             "exporter": {"config": {"backup": {"targets": backup["targets"]}}},
             // With the default name, the middle of its file is the end of a line. Such a cut looks
