@@ -103,7 +103,7 @@ fn the_restic_job_of_the_cluster_covers_every_claim_on_the_pool() -> Result<()> 
     let pod = format!(
         "export RESTIC_REPOSITORY=/usb/restic RESTIC_PASSWORD_FILE=/etc/password NODE=odin
          unshare --mount sh -ec 'mount --rbind / /host; mount -t tmpfs container /tank
-           mkdir /tank/photos; mount --bind /host/tank/photos /tank/photos; {command}'"
+           mkdir /tank/photos; mount --rbind /host/tank/photos /tank/photos; {command}'"
     );
     guest.shell(
         "install -m 600 /dev/null /etc/password && echo right >/etc/password
@@ -133,7 +133,38 @@ fn the_restic_job_of_the_cluster_covers_every_claim_on_the_pool() -> Result<()> 
         "tank/kubernetes/pvc-unused/file:unused\ntank/kubernetes/pvc-used/file:used\ntank/photos/cat:cat"
     );
     assert_eq!(seen(&once(&guest)?, "tank/photos")?, (true, true));
+    refuses_datasets_that_are_away(&guest, &pod)?;
     guest.no_kernel_fault()
+}
+
+/// The job fails without a change to the repository, and succeeds when all datasets are back.
+fn refuses_datasets_that_are_away(guest: &Guest, pod: &str) -> Result<()> {
+    const ENCRYPTED: &str =
+        "-o encryption=on -o keyformat=passphrase -o keylocation=file:///run/key";
+    let job = |script: &str| guest.wait(&guest.spawn(&["sh", "-ec", script])?, 10 * TIMEOUT);
+    let before = guest.shell("find /usb/restic -type f | sort")?;
+    guest.shell(&format!(
+        "echo passphrase >/run/key
+         zfs create {ENCRYPTED} tank/photos/private && echo dog >/tank/photos/private/dog
+         zfs create {ENCRYPTED} -o mountpoint=legacy tank/kubernetes/pvc-private"
+    ))?;
+
+    for (harm, words) in [
+        ("zfs unmount tank/photos", "/tank/photos has no files"),
+        (
+            "zfs unmount -u tank/photos/private",
+            "/tank/photos/private is locked",
+        ),
+        ("zfs unload-key tank/kubernetes/pvc-private", "mount"),
+    ] {
+        guest.shell(harm)?;
+        job(&format!("if {{ {pod}; }} >/run/said 2>&1; then exit 1; fi"))?;
+        let said = guest.shell("cat /run/said")?;
+        assert!(said.contains(words), "{harm}: {said}");
+        assert_eq!(guest.shell("find /usb/restic -type f | sort")?, before);
+        guest.shell("zfs load-key -a && zfs mount -a")?;
+    }
+    job(pod).map(drop)
 }
 
 /// Marks a claim as needing no backup, and receives a marked copy of it. The manual's command
