@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Checks what schemas cannot say about the Flux repository. See test.sh.
 
-    check.py FOLDER README     FOLDER has the built parts: flux.yaml and PART.yaml
+check.py FOLDER README     FOLDER has the built parts: flux.yaml and PART.yaml
 """
+
 import sys
 from functools import reduce
 from pathlib import Path
