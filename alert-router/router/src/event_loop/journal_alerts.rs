@@ -32,7 +32,7 @@ pub(super) fn lost(now: Timestamp, lost: &Loss) -> Queued {
         Loss::Corrupt(_) => Texts {
             alert: "RouterJournalCorrupt",
             summary: "alert router: its journal was damaged, and a new one was created. Check its disk",
-            action: "Look at the disk: `dmesg`, `smartctl -a`. The damaged file is kept as `journal.db.corrupt`.",
+            action: "Look at the disk: `dmesg`, `smartctl -iHA`. The damaged file is kept as `journal.db.corrupt`.",
             description: "The content of the old journal is lost: an alert may be sent twice, or late.",
         },
         Loss::Unreadable => Texts {

@@ -12,7 +12,7 @@ code, and it runs even if nothing can be recorded.
 
 Examples:
   gjallarhorn-exporter run --target photos -- rsync -a /srv/photos/ nas:photos/
-  gjallarhorn-exporter run --target shop -- bash -o pipefail -c 'pg_dump shop | gzip > /srv/dumps/shop.gz'
+  gjallarhorn-exporter run --target shop -- bash -o pipefail -c 'cd /srv/dumps && pg_dump shop | gzip >shop.tmp && mv shop.tmp shop-$(date -I).gz'
   gjallarhorn-exporter run --target photos --event verify -- restic check
 
 The exporter must know the target. In /etc/gjallarhorn/exporter.yaml:
