@@ -160,6 +160,8 @@ fn no_alert_and_no_runbook_needs_a_package() -> Result<()> {
             .any(|words| command.contains(words))
     }));
     ensure!(with_sudo_left.is_empty(), "{with_sudo_left:#?}");
+    let twice = commands.iter().find(|one| one.contains("/kubectl"));
+    ensure!(twice.is_none(), "replaced twice: {twice:?}");
     commands.retain(|command| {
         needs_package(command) && !FOR_PACKAGES.iter().any(|known| command.contains(known))
     });

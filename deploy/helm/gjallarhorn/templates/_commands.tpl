@@ -42,6 +42,8 @@ Kubernetes must not use kubectl.
 - ["Correct it, then `sudo systemctl reload gjallarhorn-router`", "Correct the chart's values or the Secret, or revert the commit"]
 - ["Apply the file: sudo systemctl reload gjallarhorn-router", "See why: gjallarhorn-router check"]
 - [sudo gjallarhorn-router, gjallarhorn-router]
+{{- /* A procedure for clusters has the chart's form already, which would be wrapped once more. */}}
+- [kubectl -n gjallarhorn exec gjallarhorn-router-0 -- /gjallarhorn-router, gjallarhorn-router]
 - [gjallarhorn-router check --config FILE, gjallarhorn-router check]
 - ["gjallarhorn-router check --alertmanager http://localhost:9093", gjallarhorn-router check]
 {{- if not .Values.router.tokenSecret }}
