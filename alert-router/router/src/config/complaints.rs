@@ -134,7 +134,7 @@ fn listen(config: &Config, allow_unauthenticated: bool, wrong: &mut Vec<String>)
     if open && !allow_unauthenticated && !config.is_open() && config.external_url.is_some() {
         wrong.push(
             "external_url: anyone who reaches it could end your alerts. Give Alertmanager a token, and then name its file in \
-             endpoint.bearer_token_files"
+             endpoint.bearer_token_files. The steps are under \"The token\" in docs/alertmanager.md"
                 .into(),
         );
     }

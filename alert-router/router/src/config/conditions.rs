@@ -1,9 +1,9 @@
 //! Finds the mistake in a condition of a route or an inhibit rule.
 //!
 //! A misspelt severity is a valid condition that no alert meets, so it would silence alerts. Other
-//! projects have severities of their own, such as `error` or `page`, so only a near miss is refused.
+//! projects have their own words, such as `error` or `page`, so only a near miss is refused.
 
-use gjallarhorn_engine::{Labels, Matcher, Severity};
+use gjallarhorn_engine::{Matcher, Severity};
 use strsim::damerau_levenshtein;
 
 const LABEL: &str = "severity";
@@ -15,11 +15,16 @@ pub(super) fn mistake(text: &str) -> Option<String> {
         Err(error) => return Some(error.to_string()),
     };
 
-    // `Severity` is the label of some other projects.
+    // Some other projects have the label `Severity`, but not with our words.
     let name = matcher.name();
-    if damerau_levenshtein(&name.to_lowercase(), LABEL) == 1 {
+    let has_our_words = words(matcher.value()).any(|word| nearest(word) == Some(word));
+    let is_misspelt = match damerau_levenshtein(&name.to_lowercase(), LABEL) {
+        0 => name != LABEL && has_our_words,
+        typos => typos == 1,
+    };
+    if is_misspelt {
         return Some(format!(
-            "no alert has the label `{name}`; did you mean `{LABEL}`?: {text}"
+            "our alerts have no label `{name}`; did you mean `{LABEL}`?: {text}"
         ));
     }
     if name != LABEL {
@@ -54,13 +59,6 @@ fn words(value: &str) -> impl Iterator<Item = &str> {
 fn nearest(word: &str) -> Option<&'static str> {
     let lower = word.to_lowercase();
     let severities = [Severity::Critical, Severity::Warning, Severity::Info].map(Severity::as_str);
-
-    // Such as `crit`, which the engine knows from other projects.
-    let labels = Labels::from([(LABEL.to_owned(), lower.clone())]);
-    if word == lower && !severities.contains(&word) && Severity::of(&labels) != Severity::Warning {
-        return None;
-    }
-
     severities.into_iter().find(|severity| {
         let is_shortened = lower.len() >= 3 && severity.starts_with(&lower);
         let most_typos = if severity.len() > 4 { 2 } else { 1 };
@@ -78,7 +76,8 @@ mod tests {
             (r#"severity="Critical""#, "critical"),
             ("severity=CRITICAL", "critical"),
             ("severity=critcal", "critical"),
-            ("severity=Crit", "critical"),
+            ("severity=crit", "critical"),
+            ("Severity=critical", "severity"),
             ("severity='critical'", "critical"),
             (r#"severity="critical ""#, "critical"),
             ("severity!=warnings", "warning"),
@@ -103,11 +102,11 @@ mod tests {
             "severity!=info",
             r#"severity="""#,
             r#"severity=~"critical|warning""#,
-            r#"severity=~"critical|Critical""#,
+            r#"severity=~"critical|Critical|crit""#,
             r#"severity=~"(?i)Critical""#,
             r#"severity=~"[Cc]ritical|warn(ing)?""#,
             r#"severity!~"warn.*""#,
-            r#"severity=~"page|error|high|major|minor|none|P1|crit|informational""#,
+            r#"severity=~"page|error|high|major|minor|none|P1|informational""#,
             "severity=non-critical",
             "Severity=Critical",
             "security=Critical",

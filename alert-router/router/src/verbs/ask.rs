@@ -7,15 +7,20 @@ use gjallarhorn_service::runtime;
 use url::form_urlencoded::Serializer;
 
 use super::cli::Options;
+use super::running::last_config;
 use super::{WRONG, local, read_config, report, serve};
 use crate::pages::close;
 use crate::pages::login::CODE_PATH;
 
 /// Sends a request, and prints the answer.
 pub(super) fn post(options: &Options, path: &str, query: &[(&str, &str)]) -> ExitCode {
-    let Some(config) = read_config(&serve::source(options)) else {
+    // While its file has a mistake, the router runs with the last good one.
+    let source = serve::source(options);
+    let usable = source.config().ok().or_else(|| last_config(options));
+    let Some(config) = usable.or_else(|| read_config(&source)) else {
         return WRONG.into();
     };
+
     let path = format!(
         "{path}?{}",
         Serializer::new(String::new()).extend_pairs(query).finish()

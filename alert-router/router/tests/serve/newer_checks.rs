@@ -32,6 +32,8 @@ fn its_last_good_copy_starts_takes_webhooks_and_rings() {
         router.until("/preview", "odin: Tank is gone");
         router.until("/preview", "alert router cannot use its configuration");
 
+        let (code, said) = router.command(&["maintenance", "odin", "1h"]);
+        assert_eq!(code, Some(0), "{said}");
         let (code, said) = router.command(&["check", "--offline"]);
         assert!(code == Some(2) && said.contains(mistake), "{said}");
     }
