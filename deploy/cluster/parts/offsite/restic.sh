@@ -29,7 +29,7 @@ done
 
 # A snapshot that lacks a source would count as a good one, and push the good ones out of the retention.
 for source in "/$parent" "$@"; do
-  if ! find "$source/" -type f | grep -q .; then fail "$source has no files. Is its dataset mounted and unlocked?"; fi
+  if ! find "$source/" -type f ! -name .canary | grep -q .; then fail "$source has no files. Is its dataset mounted and unlocked?"; fi
 done
 
 # A directory also has files while only some of its datasets are mounted.

@@ -19,7 +19,7 @@ spec:
               command: [sh, -ec]
               args:
                 - |
-                  if ! find /data/photos/ -type f | grep -q .; then
+                  if ! find /data/photos/ -type f ! -name .canary | grep -q .; then
                     echo "FAILED: there are no photos. Is their dataset mounted and unlocked?" >&2
                     exit 1
                   fi

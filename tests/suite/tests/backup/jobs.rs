@@ -23,7 +23,7 @@ const POOL: &str = r"
 /// What a dataset that is locked or not mounted leaves of the photos.
 const NO_PHOTOS: [&str; 2] = [
     "mv tank/photos away && mkdir tank/photos",
-    "mv tank/photos away && mkdir -p tank/photos/{2025,2026}",
+    "mv tank/photos away && mkdir -p tank/photos/{2025,2026} && date +%s >tank/photos/.canary",
 ];
 const PHOTOS_BACK: &str = "rm -r tank/photos && mv away tank/photos";
 
