@@ -155,7 +155,12 @@ pack() { # NAME PROGRAM [FILES [ARGUMENT...]]: write image.tar
   local work=$folder/image digest libraries command argument
   rm -rf "$work"
   mkdir -p "$work/root/bin" "$work/root/share"
-  if [ -d "$2" ]; then cp -a "$2/." "$work/root/"; else cp "$2" "$work/root/bin/"; fi
+  if [ -d "$2" ]; then
+    cp -a "$2/." "$work/root/"
+  else
+    cp "$2" "$work/root/bin/"
+    ln -s "bin/${2##*/}" "$work/root/" # where our own images have it
+  fi
   libraries=$(ldd "$2" 2>/dev/null | grep -o '/[^ ]*' || true) # none if it is static
   [ -z "$libraries" ] || xargs cp --parents -L -t "$work/root" <<<"$libraries"
   [ -z "${3:-}" ] || cp -r "$3/." "$work/root/share/"

@@ -15,6 +15,7 @@ mod restore;
 mod rights;
 mod secrets;
 mod state;
+mod upgrade;
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -27,9 +28,11 @@ use gjallarhorn_rig::peer::{Package, given, provide};
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::until;
-use gjallarhorn_suite::runbook::{section, yaml_block};
-use gjallarhorn_suite::tree;
-use serde_json::Value;
+use gjallarhorn_suite::runbook::{block_with, section, yaml_block};
+use gjallarhorn_suite::{LAST_RELEASE, tree};
+use serde_json::{Value, json};
+
+use crate::chart_commands::items;
 
 /// For a state of pods on a busy machine.
 const PODS: Duration = Duration::from_secs(300);
@@ -53,6 +56,23 @@ chmod +x /var/lib/git/cgi-bin/git
 cd /var/lib/git
 exec python3 -m http.server --cgi --bind 10.90.0.1 18099
 ";
+
+/// Defines the kinds of the Prometheus operator. `$tools` is the folder of `manifests.sh`, which
+/// lacks that of Alertmanager: this one accepts any field.
+pub(crate) const DEFINE_KINDS: &str = r#"
+kubectl apply --server-side -f "$tools/addon" -f - <<END
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: alertmanagers.monitoring.coreos.com}
+spec:
+  group: monitoring.coreos.com
+  scope: Namespaced
+  names: {kind: Alertmanager, plural: alertmanagers}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+END
+kubectl wait --for jsonpath='{.status.conditions[0].type}' --timeout=60s crd --all
+kubectl wait --for condition=established --timeout=60s crd --all
+"#;
 
 /// A node with the images of the chart. `/var/lib/machine` there is the host that the pods see.
 fn start_node() -> Result<Node> {
@@ -91,13 +111,21 @@ END
     .map(drop)
 }
 
-/// Makes images of the programs of 0.3.0, with the names that its chart expects.
-fn add_images_of_the_last_release(node: &Node) -> Result<()> {
-    let programs = Path::new(&given("GJALLARHORN_RELEASES")?).join("e8e38c68/bin");
+/// The sources of a release, with its programs in `bin`.
+fn release(commit: &str) -> Result<PathBuf> {
+    Ok(Path::new(&given("GJALLARHORN_RELEASES")?).join(commit))
+}
+
+/// Makes images of the programs of a release, with the names that its chart expects.
+fn add_images_of(node: &Node, commit: &str) -> Result<()> {
+    let sources = release(commit)?;
+    let chart = tree::read(&sources.join("deploy/helm/gjallarhorn/Chart.yaml"))?;
+    let chart: Value = yaml_serde::from_str(&chart)?;
+    let version = chart["appVersion"].as_str().context("no version")?;
     for name in ["gjallarhorn-exporter", "gjallarhorn-router"] {
         node.add_image(
-            &format!("localhost/gjallarhorn/{name}:0.3.0"),
-            &programs.join(name),
+            &format!("localhost/gjallarhorn/{name}:{version}"),
+            &sources.join("bin").join(name),
             None,
         )?;
     }
@@ -160,6 +188,17 @@ pub(crate) fn stack_values() -> Result<Value> {
     Ok(yaml_serde::from_str(&tree::read(&checkout().join(
         "deploy/cluster/parts/monitoring/microk8s-values.yaml",
     ))?)?)
+}
+
+/// The values of kube-prometheus-stack in the notes of the chart.
+pub(crate) fn values_in_notes(notes: &str) -> Result<Value> {
+    let (_, rest) = notes
+        .split_once("add these values:\n")
+        .context("Helm prints no values")?;
+    let lines = rest
+        .lines()
+        .take_while(|line| line.is_empty() || line.starts_with(' '));
+    Ok(yaml_serde::from_str(&Vec::from_iter(lines).join("\n"))?)
 }
 
 /// Installs Sealed Secrets with its own chart, and encrypts the secrets of the page into `folder`.

@@ -10,14 +10,14 @@ use super::*;
 use crate::chart_commands::all_commands;
 
 /// The files of MicroK8s without a datastore that runs, so `safe-to-stop` does not say yes.
-const MICROK8S: &str = "
+pub(super) const MICROK8S: &str = "
 kubectl label node odin node.kubernetes.io/microk8s-controlplane=microk8s-controlplane
 mkdir -p /var/lib/machine/{snap,var/snap/microk8s/common}
 ";
 
 /// The commands that the chart has put in, for this node, and without what they are piped into or
 /// followed by.
-fn of_chart() -> Result<BTreeSet<String>> {
+pub(super) fn of_chart() -> Result<BTreeSet<String>> {
     let marks = [
         "localhost:1913",
         "/var/log/containers",
@@ -48,7 +48,7 @@ fn of_chart() -> Result<BTreeSet<String>> {
         .collect())
 }
 
-fn run(node: &Node, command: &str) -> Result<()> {
+pub(super) fn run(node: &Node, command: &str) -> Result<()> {
     let result = node.shell(command);
     let said = result
         .as_ref()

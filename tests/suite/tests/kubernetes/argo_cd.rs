@@ -44,7 +44,7 @@ mkdir /var/lib/argocd
 "#;
 
 /// The Application in the manual of 0.3.0, which takes the chart from this repository.
-const LAST_RELEASE: &str = r#"
+const INSTALL_0_3_0: &str = r#"
 git clone --quiet --bare . /var/lib/git/gjallarhorn
 git -C /var/lib/git/gjallarhorn tag --force v0.3.0 e8e38c68
 git show e8e38c68:docs/kubernetes.md | sed -n '/^apiVersion: argoproj/,/syncPolicy/p' |
@@ -95,8 +95,8 @@ fn commits_install_upgrade_and_repair() -> Result<()> {
 
 #[test]
 #[ignore = "needs root, a Kubernetes node and GJALLARHORN_RELEASES"]
-fn commits_upgrade_and_repair_the_last_release() -> Result<()> {
+fn commits_upgrade_and_repair_an_installation_of_0_3_0() -> Result<()> {
     let cluster = Cluster::start("### Argo CD")?;
     let _argo_cd = start_argo_cd(&cluster.node)?;
-    cluster.play_upgrade(&format!("git={GIT}{LAST_RELEASE}"), false)
+    cluster.play_upgrade(&format!("git={GIT}{INSTALL_0_3_0}"), false)
 }

@@ -9,7 +9,7 @@ const UPGRADE: &str = "helm upgrade gjallarhorn deploy/helm/gjallarhorn -n gjall
 /// The chart of the last release. It runs with today's images, the only ones that the node has.
 const BEFORE: &str = "
 mkdir /var/lib/before
-git archive f97d868a deploy/helm rules dashboards | tar -x -C /var/lib/before
+git archive $release deploy rules dashboards | tar -x -C /var/lib/before
 cd /var/lib/before
 ";
 
@@ -20,7 +20,7 @@ fn the_chart_rings_the_phone() -> Result<()> {
     set_pool(&node, "healthy")?;
     let phone = start_phone(&node)?;
     node.shell(&format!(
-        "{BEFORE}{} --set monitoring.enabled=false,router.config.timing.quiet_hours=off \
+        "release={LAST_RELEASE}{BEFORE}{} --set monitoring.enabled=false,router.config.timing.quiet_hours=off \
          --set image.registry=localhost/gjallarhorn,image.tag={} {FOR_TEST}",
         documented("### Helm", &phone)?,
         env!("CARGO_PKG_VERSION")
@@ -29,12 +29,9 @@ fn the_chart_rings_the_phone() -> Result<()> {
     incident::run(&node, &phone, &format!("{UPGRADE} {FOR_TEST}"))?;
 
     let notes = node.shell("helm get notes gjallarhorn -n gjallarhorn")?;
-    let printed = notes
-        .split("add these values:\n")
-        .nth(1)
-        .and_then(|rest| rest.split("Let Alertmanager tell").next());
-    let printed: Value = yaml_serde::from_str(printed.context("Helm prints no values")?)?;
-    assert_eq!(printed, stack_values()?);
+    let file = checkout().join("deploy/helm/gjallarhorn/files/microk8s-values-keep-volumes.yaml");
+    let expected: Value = yaml_serde::from_str(&tree::read(&file)?)?;
+    assert_eq!(values_in_notes(&notes)?, expected);
     incident::uninstall(&node, "helm uninstall gjallarhorn -n gjallarhorn --wait")
 }
 

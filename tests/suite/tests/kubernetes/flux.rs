@@ -16,7 +16,7 @@ const CONTROLLERS: [&str; 3] = [
 ];
 
 /// A copy of the chart of 0.3.0 and its HelmRelease, without the values for a whole home cluster.
-const LAST_RELEASE: &str = r"
+const INSTALL_0_3_0: &str = r"
 mkdir /var/lib/before /var/lib/clone/charts
 git archive e8e38c68 deploy rules dashboards | tar -x -C /var/lib/before
 cp -rL /var/lib/before/deploy/helm/gjallarhorn /var/lib/clone/charts/
@@ -52,8 +52,8 @@ fn commits_install_upgrade_and_repair() -> Result<()> {
 
 #[test]
 #[ignore = "needs root, a Kubernetes node and GJALLARHORN_RELEASES"]
-fn commits_upgrade_and_repair_the_last_release() -> Result<()> {
-    start()?.play_upgrade(LAST_RELEASE, true)
+fn commits_upgrade_and_repair_an_installation_of_0_3_0() -> Result<()> {
+    start()?.play_upgrade(INSTALL_0_3_0, true)
 }
 
 #[test]

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use gjallarhorn_rig::discord::Message;
 use gjallarhorn_service::Timestamp;
 use gjallarhorn_suite::runbook::blocks;
-use serde_json::json;
 
 use super::operator::start_operator;
 use super::*;
@@ -163,7 +162,7 @@ impl Cluster {
     fn choose_the_node(&self) -> Result<()> {
         let step =
             self.step("## 2. Choose a node, and send the alerts of the stack to the router")?;
-        let values = self.in_checkout(&format!("{step}\ncat dist/microk8s-values.yaml"))?;
+        let values = self.in_checkout(&format!("{step}\ncat dist/stack-values.yaml"))?;
         let values: Value = yaml_serde::from_str(&values)?;
         for (kind, storage) in [("prometheus", "storageSpec"), ("alertmanager", "storage")] {
             let spec = &values[kind][format!("{kind}Spec")];
@@ -296,7 +295,7 @@ impl Cluster {
     /// Upgrades from 0.3.0, which the commands `install` put into the clone, and reverts three bad
     /// commits. With `has_trial`, the first attempt to upgrade is a bad commit too.
     pub(super) fn play_upgrade(self, install: &str, has_trial: bool) -> Result<()> {
-        add_images_of_the_last_release(&self.node)?;
+        add_images_of(&self.node, "e8e38c68")?;
         self.node.shell(&self.step("## 3. Store the webhook")?)?;
         let file = self.file()?;
         self.node.shell(&format!(

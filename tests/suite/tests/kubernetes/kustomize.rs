@@ -3,9 +3,9 @@
 use super::operator::start_operator;
 use super::*;
 
-const LAST_RELEASE: &str = "
+const BEFORE: &str = "
 mkdir -p /var/lib/before /var/lib/own
-git archive e8e38c68 deploy/kustomize | tar -x -C /var/lib/before
+git archive $release deploy/kustomize | tar -x -C /var/lib/before
 cp -r deploy/kustomize /var/lib/
 cd /var/lib/before
 ";
@@ -30,13 +30,13 @@ fn wait_for_configuration(node: &Node, text: &str) -> Result<()> {
 #[ignore = "needs root, a Kubernetes node and GJALLARHORN_RELEASES"]
 fn a_patch_restarts_the_pod_and_its_revert_repairs_it() -> Result<()> {
     let node = start_node()?;
-    add_images_of_the_last_release(&node)?;
+    add_images_of(&node, LAST_RELEASE)?;
     start_operator(&node)?;
     let install = documented("### Kustomize", &start_phone(&node)?)?;
-    node.shell(&format!("{LAST_RELEASE}{install}"))?;
+    node.shell(&format!("release={LAST_RELEASE}{BEFORE}{install}"))?;
     wait_until_ready(&node, "gjallarhorn")?;
     node.shell("kubectl apply -k deploy/kustomize/microk8s")?;
-    wait_for_configuration(&node, "login: true")?;
+    wait_for_configuration(&node, "watchdog_after")?;
 
     let page = page()?;
     let good = yaml_block(&page, "resources:")?;
@@ -47,14 +47,14 @@ fn a_patch_restarts_the_pod_and_its_revert_repairs_it() -> Result<()> {
     write(
         &node,
         "/var/lib/own/kustomization.yaml",
-        &good.replace("login:", "logon:"),
+        &good.replace("senders:", "sender:"),
     )?;
     node.shell(APPLY)?;
     // The new pod finds the last good configuration on its volume.
-    wait_for_configuration(&node, "logon:")?;
+    wait_for_configuration(&node, "sender:")?;
     let log = node.shell("kubectl -n gjallarhorn logs gjallarhorn-router-0")?;
-    ensure!(log.contains("unknown key `logon`"), "{log}");
+    ensure!(log.contains("unknown key `sender`"), "{log}");
     write(&node, "/var/lib/own/kustomization.yaml", good)?;
     node.shell(APPLY)?;
-    wait_for_configuration(&node, "login: true")
+    wait_for_configuration(&node, "senders:")
 }
