@@ -3,7 +3,7 @@
 #
 # No service is installed or started; nothing outside ${GJALLARHORN_CACHE:-~/.cache/gjallarhorn}/peers is changed.
 # Packages: prometheus (with promtool), prometheus-alertmanager (with amtool), prometheus-node-exporter, postfix, libfaketime,
-# nut-server, dnsmasq-base, udev, smartmontools, gdisk, libpopt0, sudo, docker-registry, victoria-metrics (with vmalert).
+# nut-server, dnsmasq-base, udev, smartmontools, gdisk, libpopt0, sudo, docker-registry, docker-compose, victoria-metrics (with vmalert).
 # A newer version in the archive is taken when the folder is removed.
 # Needs apt's lists (apt-get update), no root.
 set -euo pipefail

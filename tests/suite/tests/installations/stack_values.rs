@@ -1,0 +1,238 @@
+//! The values for kube-prometheus-stack that Helm writes and prints, for the stacks that an API
+//! server has.
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_rig::kubernetes::ApiServer;
+use gjallarhorn_rig::peer::provide;
+use gjallarhorn_rig::place::checkout;
+use gjallarhorn_suite::tree;
+use serde_json::{Value, json};
+
+use super::read;
+use crate::advice::documented;
+use crate::kubernetes::{DEFINE_KINDS, stack_values, values_in_notes};
+
+const KEEP_VOLUMES: &str = "deploy/helm/gjallarhorn/files/microk8s-values-keep-volumes.yaml";
+
+struct Cluster {
+    server: ApiServer,
+    tools: String,
+}
+
+impl Cluster {
+    fn start() -> Result<Cluster> {
+        let (server, tools) = (ApiServer::start()?, provide("manifests.sh", &[])?);
+        let deploy = checkout().join("deploy");
+        server.shell(&format!("mkdir dist; ln -s '{}' .", deploy.display()))?;
+        Ok(Cluster { server, tools })
+    }
+
+    fn with_operator() -> Result<Cluster> {
+        let cluster = Cluster::start()?;
+        cluster.shell(&format!(
+            "tools='{}'{DEFINE_KINDS}kubectl create namespace monitoring",
+            cluster.tools
+        ))?;
+        Ok(cluster)
+    }
+
+    fn shell(&self, commands: &str) -> Result<String> {
+        let path = format!("PATH='{}':$PATH\n", self.tools);
+        self.server.shell(&(path + commands))
+    }
+
+    /// Gives the stack's servers these specs.
+    fn set(&self, prometheus: &Value, alertmanager: &Value) -> Result<()> {
+        let object = |kind: &str, spec: &Value| {
+            let metadata = json!({"name": "stack", "namespace": "monitoring"});
+            json!({"apiVersion": "monitoring.coreos.com/v1", "kind": kind, "metadata": metadata, "spec": spec})
+        };
+        self.shell("kubectl -n monitoring delete prometheus,alertmanager --all")?;
+        self.server.apply(&format!(
+            "{}\n---\n{}",
+            object("Prometheus", prometheus),
+            object("Alertmanager", alertmanager)
+        ))
+    }
+
+    /// What the command of a page writes.
+    fn written(&self, page: &str) -> Result<Value> {
+        self.shell(&documented(page, "helm template")?)?;
+        let file = self.server.folder().join("dist/stack-values.yaml");
+        Ok(yaml_serde::from_str(&tree::read(&file)?)?)
+    }
+
+    fn notes(&self, values: &str) -> Result<String> {
+        self.shell(&format!(
+            "helm install gjallarhorn deploy/helm/gjallarhorn -n gjallarhorn --dry-run=server \\
+               --set monitoring.rules.enabled=false,monitoring.dashboards.enabled=false {values} | sed '1,/^NOTES:/d'"
+        ))
+    }
+}
+
+/// The values without volumes, and these keys for the two servers.
+fn expected(prometheus: &Value, alertmanager: &Value) -> Result<Value> {
+    let mut values = read(KEEP_VOLUMES)?;
+    for (key, value) in prometheus.as_object().context("no keys")? {
+        values["prometheus"]["prometheusSpec"][key] = value.clone();
+    }
+    values["alertmanager"]["alertmanagerSpec"] = alertmanager.clone();
+    Ok(values)
+}
+
+fn claim(size: &str) -> Value {
+    let spec =
+        json!({"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}});
+    json!({"volumeClaimTemplate": {"spec": spec}})
+}
+
+/// The lists with which Alertmanager gets the Secret `router-down`.
+fn lists() -> Result<Value> {
+    let ours = &stack_values()?["alertmanager"]["alertmanagerSpec"];
+    Ok(json!({"volumes": ours["volumes"], "volumeMounts": ours["volumeMounts"]}))
+}
+
+/// The values of a stack without volumes, which are then made on `pi-1`.
+fn all_on_the_node() -> Result<Value> {
+    let mut values = stack_values()?;
+    let node = json!({"kubernetes.io/hostname": "pi-1"});
+    values["prometheus"]["prometheusSpec"]["nodeSelector"] = node.clone();
+    values["alertmanager"]["alertmanagerSpec"]["nodeSelector"] = node;
+    Ok(values)
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn only_a_server_without_a_volume_gets_one_and_no_retention_is_replaced() -> Result<()> {
+    let cluster = Cluster::with_operator()?;
+    let own_claim = json!({
+        "volumes": [{"name": "old", "persistentVolumeClaim": {"claimName": "old"}}],
+        "volumeMounts": [{"name": "old", "mountPath": "/prometheus"}],
+    });
+    // What Prometheus has, and what it gets. Alertmanager has a volume if Prometheus gets one.
+    for (has, gets) in [
+        (json!({"storage": claim("100Gi")}), json!({})),
+        (
+            json!({"storage": {"emptyDir": {"sizeLimit": "1Gi"}}}),
+            json!({}),
+        ),
+        (own_claim, json!({})),
+        (
+            json!({"retention": "10d"}),
+            json!({"storageSpec": claim("10Gi"), "retentionSize": "8GB"}),
+        ),
+        (
+            json!({"retention": "90d"}),
+            json!({"storageSpec": claim("10Gi")}),
+        ),
+        (
+            json!({"retentionSize": "500MB"}),
+            json!({"storageSpec": claim("10Gi")}),
+        ),
+        (
+            json!({"retentionSize": "50GB"}),
+            json!({"storageSpec": claim("63Gi")}),
+        ),
+    ] {
+        let (mut of_alertmanager, mut for_alertmanager) = (json!({}), lists()?);
+        if gets == json!({}) {
+            for_alertmanager["storage"] = claim("1Gi");
+        } else {
+            of_alertmanager["storage"] = claim("5Gi");
+        }
+        cluster.set(&has, &of_alertmanager)?;
+
+        let mut values = expected(&gets, &for_alertmanager)?;
+        assert_eq!(values_in_notes(&cluster.notes("")?)?, values, "{has}");
+
+        // The page's command also chooses the node, for the new volume only.
+        let server = if gets == json!({}) {
+            "alertmanager"
+        } else {
+            "prometheus"
+        };
+        values[server][format!("{server}Spec")]["nodeSelector"] =
+            json!({"kubernetes.io/hostname": "pi-1"});
+        assert_eq!(cluster.written("docs/gitops.md")?, values, "{has}");
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn the_lists_of_alertmanager_keep_their_entries() -> Result<()> {
+    let (cluster, ours) = (Cluster::with_operator()?, lists()?);
+    let volume = json!({"name": "own", "configMap": {"name": "own"}});
+    let mount = json!({"name": "own", "mountPath": "/own"});
+    let mut has = json!({"storage": claim("5Gi"), "secrets": ["mail"], "volumes": [volume], "volumeMounts": [mount]});
+    let gets = json!({
+        "secrets": ["mail", "gjallarhorn-token"],
+        "volumes": [volume, ours["volumes"][0]],
+        "volumeMounts": [mount, ours["volumeMounts"][0]],
+    });
+
+    // The second time, it has our entries already.
+    for _ in 0..2 {
+        cluster.set(&json!({"storage": claim("100Gi")}), &has)?;
+        let written = cluster.written("docs/monitoring-host-and-cluster.md")?;
+        let notes = cluster.notes("--set router.tokenSecret=gjallarhorn-token")?;
+        assert_eq!(written["alertmanager"]["alertmanagerSpec"], gets);
+        assert_eq!(values_in_notes(&notes)?, written);
+        has = gets.clone();
+        has["storage"] = claim("5Gi");
+    }
+
+    let second = read("deploy/monitoring-host/stack-values.yaml")?;
+    assert_eq!(second["alertmanager"]["alertmanagerSpec"], Value::Null);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn a_file_that_is_written_again_keeps_the_volumes_that_it_gave() -> Result<()> {
+    let (cluster, all) = (Cluster::with_operator()?, all_on_the_node()?);
+    cluster.set(&json!({}), &json!({}))?;
+    assert_eq!(values_in_notes(&cluster.notes("")?)?, stack_values()?);
+    assert_eq!(cluster.written("docs/gitops.md")?, all);
+
+    let given = &all["prometheus"]["prometheusSpec"];
+    cluster.set(
+        &json!({"storage": given["storageSpec"], "retentionSize": given["retentionSize"], "nodeSelector": given["nodeSelector"]}),
+        &all["alertmanager"]["alertmanagerSpec"],
+    )?;
+    assert_eq!(cluster.written("docs/gitops.md")?, all);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn a_stack_that_helm_does_not_see_gets_no_volume_and_no_list() -> Result<()> {
+    let cluster = Cluster::with_operator()?;
+    cluster.set(&json!({}), &json!({}))?;
+    let notes = cluster.notes("--set monitoring.detect=false")?;
+    assert_eq!(values_in_notes(&notes)?, read(KEEP_VOLUMES)?);
+    let (_, to_append) = notes.split_once("Append these").context("no entries")?;
+    ensure!(to_append.contains("secretName: router-down"), "{notes}");
+
+    let refusal = |command: &str| cluster.shell(&format!("! {command} 2>&1"));
+    let said = refusal("helm template deploy/helm/stack-values")?;
+    ensure!(said.contains("Add --dry-run=server"), "{said}");
+
+    cluster.server.apply(
+        "{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: other, namespace: default}, spec: {}}",
+    )?;
+    let command = "helm template deploy/helm/stack-values --dry-run=server";
+    let said = refusal(command)?;
+    ensure!(said.contains("Add --set namespace=NAME"), "{said}");
+    let said = cluster.shell(&format!("{command} --set namespace=monitoring"))?;
+    ensure!(said.contains("storageSpec:"), "{said}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn a_stack_that_is_not_installed_yet_gets_its_volumes() -> Result<()> {
+    let written = Cluster::start()?.written("docs/gitops.md")?;
+    assert_eq!(written, all_on_the_node()?);
+    Ok(())
+}
