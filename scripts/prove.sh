@@ -291,7 +291,8 @@ needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kuberne
 needs=$node release_step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure|state)::/)'
 needs=$node step 'two bad commits on a Kubernetes node' tests 'test(/^kubernetes::mistakes::/)'
 needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^kubernetes::advice::/)'
-needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|mistakes|state|restore|rights|secrets|argo_cd|flux)::/)'
+needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_release "$last" 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|mistakes|state|restore|rights|secrets|argo_cd|flux|upgrade)::/)'
+needs='/sys/fs/cgroup/memory ./.git' release_step 'the upgrade of the chart on a Kubernetes node' from_release "$last" 'test(/^kubernetes::upgrade::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
 needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
 needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::flux::/)' AT_ONCE=2
