@@ -184,7 +184,7 @@ impl Dispatcher {
         if let Some(Err(answer)) = route.guard.as_ref().map(|guard| guard(&head)) {
             return refuse(answer, body);
         }
-        if route.method == Method::GET {
+        if !route.reads_body {
             let answer = self
                 .call(
                     route,

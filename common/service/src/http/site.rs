@@ -167,6 +167,7 @@ pub struct Route {
     pub(super) method: Method,
     pub(super) path: String,
     pub(super) below: bool,
+    pub(super) reads_body: bool,
     pub(super) body_limit: usize,
     /// The parts of `body_limit` that no request uses at the moment.
     pub(super) room: Arc<Semaphore>,
@@ -202,6 +203,7 @@ impl Route {
         F: Future<Output = Answer> + Send + 'static,
     {
         Route {
+            reads_body: method == Method::POST,
             method,
             path: path.to_owned(),
             below: false,
@@ -222,7 +224,7 @@ impl Route {
         }
     }
 
-    /// The same handler for another method.
+    /// The same handler for another method. One for GET still gets no body, however large it is.
     #[must_use]
     pub fn for_method(self, method: Method) -> Route {
         Route { method, ..self }
