@@ -98,10 +98,6 @@ router
 [ "$out" = "$first" ] || fail "each render differs, so GitOps would restart the router"
 router --set router.login=false
 has 'login: false' "the login cannot be turned off"
-router --set router.login=null
-has 'login: true' "with the values of 0.1.0, everybody can mute alerts"
-router --set image.tag=0.1.0
-lacks login: "an image of 0.1.0 gets a login"
 for values in image.tag=0.6.0 image.tag=latest monitoring.enabled=false; do
   router --set $values
   has 'expect_rules: true' "with $values, rules that are not loaded are not reported"
@@ -110,8 +106,6 @@ router --values "$chart/ci/router-values.yaml"
 lacks expect_rules "a router for the alerts of other projects expects our rules"
 router --set monitoring.rules.enabled=false
 lacks expect_rules "rules are expected that the user has turned off"
-router --set router.standby=null
-lacks standby "the values of 0.1.0 get a standby"
 router --set router.standby.enabled=true,router.tokenSecret=token --set router.config.external_url=http://pi.lan
 [[ $out == *'role: primary'*'role: standby'*podAntiAffinity* && $out != *pi.lan*pi.lan* ]] ||
   fail "the standby is not on another node, or has the links of the primary"
@@ -139,13 +133,9 @@ render --values "$outside"
 lacks 'kind: PodMonitor' "the cluster scrapes what the monitoring host scrapes"
 for alert in ExporterDown RouterDown HostDiskFull; do lacks "alert: $alert" "$alert fires in the cluster too"; done
 for alert in Watchdog AppDown; do has "alert: $alert" "the cluster beside a monitoring host lacks $alert"; done
-render --set monitoring.podMonitors=null --show-only templates/monitoring.yaml
-has 'kind: PodMonitor' "with the values of 0.3.0, nothing is scraped"
 
 render --set router.standby.enabled=true,monitoring.enabled=false
 has 'replace-stuck-pods, release-name-gjallarhorn-router, release-name-gjallarhorn-router-standby]' "nothing repairs both routers"
-render --set image.tag=0.3.0,backup.enabled=true,monitoring.enabled=false
-for command in own-state replace-stuck-pods; do lacks $command "an image of 0.3.0 gets the command $command"; done
 
 for file in deploy/gitops/*.yaml; do
   [ "$(wc -l <"$file")" -le 30 ] || fail "$file has more than 30 lines"

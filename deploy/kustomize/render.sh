@@ -32,7 +32,7 @@ render_house() { # FOLDER: the rules for other exporters.
   local files
   files=$(cd rules/house && printf '%s,' *.yaml | sed 's/\.yaml//g; s/,$//')
   mkdir -p "$1/house"
-  chart --show-only templates/monitoring.yaml --set "monitoring.rules.house={$files}" |
+  chart --show-only templates/monitoring.yaml --set "monitoring.rules.other_exporters={$files}" |
     awk -v RS='---\n' '/name: gjallarhorn-rules-house-/ { printf "---\n%s", $0 }' | marked "$1/house/manifests.yaml"
 }
 

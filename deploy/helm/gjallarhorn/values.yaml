@@ -157,8 +157,6 @@ monitoring:
     # Files of rules/house to add, for what else runs in the cluster: certificates, disks, gitops, kubernetes, stores, watchers, or all.
     # If `podMonitors` is false, the alerts of host-health.yaml are left to the other Prometheus. `hosts` adds them here too.
     other_exporters: []
-    # The older name of `other_exporters`. The files of both are added.
-    house: []
     # Files of rules/optional to add: backup, node, pi, quorum, or all.
     optional: []
     # Your thresholds, waiting times and severities, and the alerts that are off or on. See docs/alert-settings.md. For example:

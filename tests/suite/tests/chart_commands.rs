@@ -16,7 +16,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 const EVERYTHING: &str =
-    "backup.enabled=true,monitoring.rules.house={all},monitoring.rules.optional={all}";
+    "backup.enabled=true,monitoring.rules.other_exporters={all},monitoring.rules.optional={all}";
 /// They follow a sentence that names the packages, or are about runs that only the program on a
 /// host can record.
 const FOR_PACKAGES: [&str; 5] = [

@@ -1,5 +1,5 @@
 discordSecret: discord
-image: {tag: 0.1.0-test}
+image: {tag: 0.7.0-test}
 imagePullSecrets: [{name: registry}]
 exporter:
   privileged: false
@@ -34,4 +34,4 @@ router:
   storage: {size: 2Gi, className: openebs-hostpath}
   nodeSelector: {kubernetes.io/arch: arm64}
 monitoring:
-  rules: {house: [certificates, disks, gitops, hosts, kubernetes, stores, watchers], optional: [backup, pi], disabled: [PiTooHot]}
+  rules: {other_exporters: [certificates, disks, gitops, hosts, kubernetes, stores, watchers], optional: [backup, pi], disabled: [PiTooHot]}

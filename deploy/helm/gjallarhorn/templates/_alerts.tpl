@@ -224,7 +224,7 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- if not $paths }}
 {{- fail "the chart has no alert rules, because its symbolic links are missing. Install the chart that `make push` has pushed" }}
 {{- end }}
-{{- range $key := list "house" "other_exporters" "optional" }}
+{{- range $key := list "other_exporters" "optional" }}
 {{- $set := replace "other_exporters" "house" $key }}
 {{- $files := get $rules $key | default list }}
 {{- range $file := ternary (list $files) $files (kindIs "string" $files) }}
@@ -234,7 +234,7 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- end }}
 {{- end }}
 {{- /* Without PodMonitors, another Prometheus watches the hosts. This one would report their faults a second time. */}}
-{{- if and (eq (toString .root.Values.monitoring.podMonitors) "false") (not (has "files/house-rules/hosts.yaml" $paths)) }}
+{{- if and (not .root.Values.monitoring.podMonitors) (not (has "files/house-rules/hosts.yaml" $paths)) }}
 {{- $paths = without $paths "files/rules/host-health.yaml" }}
 {{- end }}
 {{- $included := $paths }}{{ $changed := dict }}{{ $settings := dict }}

@@ -4,8 +4,7 @@ the first to the last. Helm applies it to the rules, and the router to its runbo
 Kubernetes must not use kubectl.
 */}}
 {{- define "gjallarhorn.commands" -}}
-{{- /* `--reuse-values` of an older chart has no such value. */}}
-{{- if ne (toString .Values.chartCommands) "false" }}
+{{- if .Values.chartCommands }}
 {{- $prefix := include "gjallarhorn.name" (dict "root" . "component" "") }}
 {{- $kubectl := printf "kubectl -n %s" .Release.Namespace }}
 {{- /* The certificate does not name localhost. curl asks for the password. */}}

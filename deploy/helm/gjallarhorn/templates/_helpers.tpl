@@ -21,31 +21,14 @@ app.kubernetes.io/component: {{ .component }}
 {{- if contains "gjallarhorn" .root.Release.Name }}{{ .root.Release.Name }}{{ else }}{{ .root.Release.Name }}-gjallarhorn{{ end }}-{{ .component }}
 {{- end }}
 
-{{/* `helm upgrade --reuse-values` keeps the default registry of 0.1.0. It is not ours, so nothing is ever pulled from it. */}}
 {{- define "gjallarhorn.image" -}}
-{{- $image := .root.Values.image }}
-{{- $old := eq $image.registry "ghcr.io/gjallarhorn" -}}
-image: {{ if and $old (not $image.tag) }}localhost/gjallarhorn{{ else }}{{ $image.registry }}{{ end }}/{{ .program }}:{{ $image.tag | default .root.Chart.AppVersion }}
-imagePullPolicy: {{ ternary "Never" $image.pullPolicy $old }}
+{{- $image := .root.Values.image -}}
+image: {{ $image.registry }}/{{ .program }}:{{ $image.tag | default .root.Chart.AppVersion }}
+imagePullPolicy: {{ $image.pullPolicy }}
 {{- end }}
 
-{{/* Not empty if `image.tag` names a release before 0.4.0, whose programs lack the commands that prepare a node and repair a router. */}}
-{{- define "gjallarhorn.hasOldImage" -}}
-{{- if regexMatch `^0\.[1-3]\.` (toString .Values.image.tag) }}true{{ end }}
-{{- end }}
-
-{{/* The volume for a state directory at this `path` of the node. */}}
-{{- define "gjallarhorn.stateOnNode" -}}
-{{- if include "gjallarhorn.hasOldImage" .root -}}
-- {name: state, emptyDir: {}}
-{{- else -}}
-- {name: state, hostPath: {path: {{ .path }}, type: DirectoryOrCreate}}
-{{- end }}
-{{- end }}
-
-{{/* The kubelet creates that directory for root, and does not apply `fsGroup` to it. */}}
+{{/* The kubelet creates a state directory on the node for root, and does not apply `fsGroup` to it. */}}
 {{- define "gjallarhorn.ownState" -}}
-{{- if not (include "gjallarhorn.hasOldImage" .root) -}}
 initContainers:
   - name: own-state
     {{- include "gjallarhorn.image" . | nindent 4 }}
@@ -58,7 +41,6 @@ initContainers:
       capabilities: {drop: [ALL], add: [CHOWN, DAC_OVERRIDE]}
     resources: {{- toYaml .values.resources | nindent 6 }}
     volumeMounts: [{name: state, mountPath: /var/lib/gjallarhorn}]
-{{- end }}
 {{- end }}
 
 {{/* The annotation of a pod that changes with its program, even if the tag does not. scripts/image.py writes the file. */}}

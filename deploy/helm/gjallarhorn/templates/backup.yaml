@@ -120,7 +120,7 @@ spec:
         {{- if $hasClaim }}
         - {name: state, persistentVolumeClaim: {claimName: {{ $name }}}}
         {{- else }}
-        {{- include "gjallarhorn.stateOnNode" (dict "root" $ "path" "/var/lib/gjallarhorn-backup") | nindent 8 }}
+        - {name: state, hostPath: {path: /var/lib/gjallarhorn-backup, type: DirectoryOrCreate}}
         {{- end }}
         {{- /* A Secret that is gone makes its backup unreadable, and must not stop the watching of the others. */}}
         {{- range $secrets }}

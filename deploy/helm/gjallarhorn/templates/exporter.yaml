@@ -80,7 +80,7 @@ spec:
             {{- end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
-        {{- include "gjallarhorn.stateOnNode" (dict "root" $ "path" "/var/lib/gjallarhorn") | nindent 8 }}
+        - {name: state, hostPath: {path: /var/lib/gjallarhorn, type: DirectoryOrCreate}}
         - {name: proc, hostPath: {path: /proc}}
         - {name: sys, hostPath: {path: /sys}}
         - {name: dev, hostPath: {path: /dev}}

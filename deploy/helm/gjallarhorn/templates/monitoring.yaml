@@ -3,8 +3,7 @@
 {{- $stack := include "gjallarhorn.stack" . | fromYaml }}
 {{- /* `instance` is the first word on the phone, and the rules find the programs by `job`. */}}
 {{- range $component, $instance := dict "exporter" "node" "quorum" "node" "backup" "cluster" "router" "node" }}
-{{- /* `--reuse-values` of an older chart has no `podMonitors`. */}}
-{{- if and (index $.Values $component).enabled (ne (toString $monitoring.podMonitors) "false") }}
+{{- if and (index $.Values $component).enabled $monitoring.podMonitors }}
 {{- $scope := dict "root" $ "component" $component }}
 ---
 apiVersion: monitoring.coreos.com/v1

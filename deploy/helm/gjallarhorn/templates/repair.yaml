@@ -2,7 +2,7 @@
 A StatefulSet does not replace a pod that is not ready, even after its template was corrected. `podManagementPolicy` would change that, but
 cannot be changed in an existing installation. So this pod deletes a router's pod that is neither ready nor up to date.
 */}}
-{{- if and .Values.router.enabled (not (include "gjallarhorn.hasOldImage" .)) }}
+{{- if .Values.router.enabled }}
 {{- /* It runs where the router does, also on a node with a full disk. */}}
 {{- $full := dict "key" "node.kubernetes.io/disk-pressure" "operator" "Exists" "effect" "NoSchedule" }}
 {{- $values := dict "nodeSelector" .Values.router.nodeSelector "tolerations" (append (default list .Values.router.tolerations) $full) }}

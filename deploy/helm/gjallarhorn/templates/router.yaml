@@ -9,11 +9,9 @@
 {{- with .tokenSecret }}
 {{- $_ := set $defaults "endpoint" (dict "bearer_token_files" (list (printf "/etc/gjallarhorn/secrets/%s/token" .))) }}
 {{- end }}
-{{- if and $.Values.monitoring.enabled (not (include "gjallarhorn.hasOldImage" $)) }}
+{{- if $.Values.monitoring.enabled }}
 {{- $defaults = merge $defaults (include "gjallarhorn.stack" $ | fromYaml).servers }}
 {{- end }}
-{{- /* The image of 0.1.0 refuses these keys. */}}
-{{- if ne (toString $.Values.image.tag) "0.1.0" }}
 {{- /* Before 0.7.0, which `image.tag` may name, the router needs a login only with this key. */}}
 {{- $_ := set $defaults "login" (ne (toString .login) "false") }}
 {{- /* If the operator does not select the rules, its own Watchdog alert still arrives. Without the operator, the exporters need them too. */}}
@@ -23,7 +21,6 @@
 {{- /* A router that cannot ask Alertmanager misses the first Watchdog alert only with this key. It is the usual wait for a later one. */}}
 {{- if not (or $defaults.alertmanagers .config.alertmanagers) }}
 {{- $_ := set $defaults "timing" (dict "watchdog_after" "10m") }}
-{{- end }}
 {{- end }}
 {{- end }}
 {{- /* Quiet hours in UTC would hold back warnings by day in much of the world. */}}
@@ -162,7 +159,6 @@ spec:
         storageClassName: {{ . }}
         {{- end }}
         resources: {requests: {storage: {{ .storage.size }}}}
-{{- include "gjallarhorn.trial" (merge (dict "config" $config "secrets" $secrets) $scope) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -1,10 +1,7 @@
 {{- with .Values.smart }}
 {{- if .enabled }}
 {{- if not $.Values.exporter.enabled }}{{ fail "smart.enabled needs exporter.enabled: the exporter serves what it reads" }}{{ end }}
-{{- /* `helm upgrade --reuse-values` from a release without these values has no defaults for them. */}}
-{{- $values := merge (deepCopy .) (pick $.Values.exporter "tolerations") }}
-{{- if hasKey . "tolerations" }}{{ $values = . }}{{ end }}
-{{- $scope := dict "root" $ "component" "smart" "program" "gjallarhorn-exporter" "values" $values }}
+{{- $scope := dict "root" $ "component" "smart" "program" "gjallarhorn-exporter" "values" . }}
 {{- $name := include "gjallarhorn.name" $scope }}
 apiVersion: apps/v1
 kind: DaemonSet

@@ -1,8 +1,6 @@
 {{- with .Values.backup.veleroVerify }}
 {{- if .secrets }}
-{{- /* `helm upgrade --reuse-values` brings no new defaults. */}}
-{{- $values := merge (deepCopy .) (dict "namespace" "velero" "schedule" "0 12 * * *" "percent" 5 "image" "kopia/kopia:0.23.1"
-      "kubectlImage" "alpine/kubectl:1.33.4") }}
+{{- $values := . }}
 {{- $scope := dict "root" $ "component" "velero-verify" "values" $values }}
 {{- $name := include "gjallarhorn.name" $scope | trunc 52 | trimSuffix "-" }}
 {{- $secrets := append .secrets "velero-repo-credentials" | uniq }}

@@ -96,8 +96,7 @@ fn the_programs_write_the_same_default_alerts_as_the_package_has() -> Result<()>
 #[ignore = "needs Helm"]
 fn the_chart_and_kustomize_have_the_same_default_alerts_as_the_package() -> Result<()> {
     let default = of_package()?;
-    // The others are values of earlier releases.
-    for values in ["alerts: {}", "house: [hosts]", "other_exporters: []"] {
+    for values in ["alerts: {}", "other_exporters: [hosts]"] {
         let chart = of_chart(&helm()?, values)?;
         assert_eq!(of_groups(&chart), default, "the chart with {values}");
     }
@@ -125,7 +124,7 @@ fn beside_a_monitoring_host_the_cluster_reports_no_host_a_second_time() -> Resul
         Ok(objects.matches("- alert: HostMemoryLow\n").count())
     };
     assert_eq!(rules_with("enabled=true")?, 0);
-    assert_eq!(rules_with("house={hosts}")?, 1);
+    assert_eq!(rules_with("other_exporters={hosts}")?, 1);
     Ok(())
 }
 

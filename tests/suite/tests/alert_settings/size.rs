@@ -11,7 +11,7 @@ const APPLY: usize = 256 << 10;
 #[test]
 #[ignore = "needs Helm"]
 fn each_object_fits_kubectl_apply_and_the_operator() -> Result<()> {
-    for (name, rules) in of_chart(&helm()?, "house: all")? {
+    for (name, rules) in of_chart(&helm()?, "other_exporters: all")? {
         let bytes = json!(rules).to_string().len();
         println!("{name}: {bytes} bytes");
         // A quarter is left for the settings of a user.

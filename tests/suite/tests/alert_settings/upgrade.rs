@@ -80,14 +80,12 @@ cd "$work"
 mkdir before
 git -C "$checkout" archive 79700ba5 deploy/helm rules dashboards | tar -x -C before
 "$tools/helm" install gjallarhorn before/deploy/helm/gjallarhorn
-# No node runs the Job that tries this upgrade.
-"$tools/helm" upgrade gjallarhorn "$checkout/deploy/helm/gjallarhorn" --reuse-values --no-hooks
 "$tools/helm" upgrade gjallarhorn "$checkout/deploy/helm/gjallarhorn" --reset-then-reuse-values --values values.yaml
 "$tools/helm" package --version 99.0.0 "$checkout/deploy/helm/gjallarhorn"
 "$tools/helm" upgrade gjallarhorn gjallarhorn-99.0.0.tgz --reset-then-reuse-values --set monitoring.dashboards.enabled=true \
-  --set monitoring.rules.house=all,monitoring.rules.optional=all
+  --set monitoring.rules.other_exporters=all,monitoring.rules.optional=all
 kubectl get prometheusrules -l helm.sh/chart=gjallarhorn-99.0.0 -o json >rules.json
-echo "bytes of the release, of 1048576: $(kubectl get secret sh.helm.release.v1.gjallarhorn.v4 -o jsonpath={.data.release} | base64 -d | wc -c)"
+echo "bytes of the release, of 1048576: $(kubectl get secret sh.helm.release.v1.gjallarhorn.v3 -o jsonpath={.data.release} | base64 -d | wc -c)"
 "#;
 
 #[test]
@@ -113,7 +111,7 @@ fn settings_outlast_an_upgrade_of_the_chart() -> Result<()> {
         stored
             == of_chart(
                 &helm()?,
-                &format!("{TANK_AND_PI}\nhouse: all\noptional: all")
+                &format!("{TANK_AND_PI}\nother_exporters: all\noptional: all")
             )?,
         "the upgraded release has other rules than a new one"
     );

@@ -176,7 +176,7 @@ fn values(layout: Layout) -> Result<(Vec<Value>, Vec<Value>)> {
         Layout::Addon => {}
         Layout::HouseRules => chart.push(json!({
             "backup": {"enabled": true},
-            "monitoring": {"rules": {"house": ["all"]}},
+            "monitoring": {"rules": {"other_exporters": ["all"]}},
         })),
         Layout::Repository => {
             chart.push(release_values(

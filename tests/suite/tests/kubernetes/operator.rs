@@ -33,7 +33,7 @@ fn the_operator_configures_prometheus_from_the_chart() -> Result<()> {
          kubectl -n gjallarhorn create secret generic discord --from-literal=url=https://discord.com/api/webhooks/1/token
          helm install gjallarhorn deploy/helm/gjallarhorn -n gjallarhorn --set discordSecret=discord \\
            --set 'monitoring.rules.optional={backup,node,pi,quorum}' --set backup.enabled=true \\
-           --set 'monitoring.rules.house={certificates,disks,gitops,hosts,kubernetes,stores,watchers}' --post-renderer /var/lib/on-machine",
+           --set 'monitoring.rules.other_exporters={certificates,disks,gitops,hosts,kubernetes,stores,watchers}' --post-renderer /var/lib/on-machine",
     )?;
     wait_for_targets(&node)?;
     set_pool(&node, "disk-gone")?;
