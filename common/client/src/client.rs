@@ -1,21 +1,26 @@
-//! Sends a request and receives the response, within one deadline. Keeps at most one idle
-//! connection per peer for the next request.
+//! Sends a request and receives the response, within one deadline. Keeps the route to each peer,
+//! with its connection, for the next request.
 
 use std::collections::HashMap;
-use std::fmt;
+use std::convert::identity;
+use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
+use std::{fmt, mem};
 
-use http_body_util::{BodyExt as _, Limited};
-use hyper::body::{Body as _, Incoming};
 use hyper::header::HeaderValue;
+use reqwest::ClientBuilder;
 use tokio::time::Instant;
+use tower::BoxError;
+use tower::util::MapResultLayer;
 
-use crate::connect::{Boxed, Connection, Wire, connect, within};
-use crate::error::{Error, ErrorKind, Stage, innermost};
+use crate::error::{Cause, Delivery, Error, ErrorKind};
 use crate::message::{Peer, Request, Response};
+use crate::route::{IDLE, Route, within};
 use crate::settings::Settings;
 use crate::tls::Tls;
+
+/// The largest number of routes that are kept.
+const PEERS: usize = 16;
 
 /// An HTTP client. Clones share their connections.
 #[derive(Clone)]
@@ -25,9 +30,9 @@ pub struct Client {
 
 struct Shared {
     settings: Settings,
-    user_agent: HeaderValue,
     tls: Tls,
-    pool: Pool,
+    /// With the time of their last use. The lock is never held across an await.
+    routes: Mutex<HashMap<Peer, (Route, Instant)>>,
 }
 
 impl fmt::Debug for Client {
@@ -43,20 +48,17 @@ impl Client {
     /// reported at the start.
     ///
     /// # Errors
-    /// `unusable`: invalid root certificates, client certificate, key or user agent.
+    /// `unusable`: invalid root certificates, client certificate, key, server name or user agent.
     pub fn new(settings: Settings) -> Result<Client, Error> {
         let tls = Tls::for_http(&settings)?;
-        let user_agent = HeaderValue::from_str(&settings.user_agent);
-        let user_agent = user_agent
+        HeaderValue::from_str(&settings.user_agent)
             .map_err(|_| Error::unusable("this user agent is not a valid header value"))?;
-        Ok(Client {
-            shared: Arc::new(Shared {
-                settings,
-                user_agent,
-                tls,
-                pool: Pool::default(),
-            }),
-        })
+        let shared = Arc::new(Shared {
+            settings,
+            tls,
+            routes: Mutex::default(),
+        });
+        Ok(Client { shared })
     }
 
     /// Sends `request` and returns the complete response, whatever its status, within
@@ -64,184 +66,100 @@ impl Client {
     ///
     /// # Errors
     /// [`Error`]; [`Error::delivery`] says whether the request may have been processed.
-    pub async fn send(&self, request: Request) -> Result<Response, Error> {
-        let peer = Peer::of(&request.uri)?;
-        let deadline = Instant::now() + self.shared.settings.deadline;
-        let outcome = self.shared.exchange(request, &peer, deadline).await;
-        outcome.map_err(|error| error.at(peer.to_string()))
+    pub fn send(&self, request: Request) -> impl Future<Output = Result<Response, Error>> + Send {
+        boxed(request.peer.to_string(), async move {
+            let Shared { settings, tls, .. } = &*self.shared;
+            let (peer, deadline) = (request.peer.clone(), Instant::now() + settings.deadline);
+            let kept = self.routes().remove(&peer);
+            let route = match kept {
+                Some((route, _)) => route,
+                None => Route::new(&request, settings, tls, identity).await?,
+            };
+
+            let response = route.send(request, deadline).await?;
+            let status = response.status().as_u16();
+            let response = receive(response, settings.body_limit, deadline).await;
+            let response = response.map_err(|error| error.after(status))?;
+
+            // A route that has failed is chosen anew, because the DNS may have been down.
+            let mut routes = self.routes();
+            if routes.len() < PEERS {
+                routes.insert(peer, (route, Instant::now()));
+            }
+            Ok(response)
+        })
     }
 
     /// Connects as [`Client::send`] would, but sends nothing.
     ///
     /// # Errors
     /// As [`Client::send`].
-    pub async fn reach(&self, request: &Request) -> Result<(), Error> {
-        let peer = Peer::of(&request.uri)?;
-        let deadline = Instant::now() + self.shared.settings.deadline;
-        self.shared
-            .connect(&peer, deadline)
-            .await
-            .map(drop)
-            .map_err(|error| error.at(peer.to_string()))
-    }
-}
-
-impl Shared {
-    fn exchange<'a>(
+    pub fn reach<'a>(
         &'a self,
-        request: Request,
-        peer: &'a Peer,
-        deadline: Instant,
-    ) -> Boxed<'a, Response> {
-        Box::pin(async move {
-            let wire = request.into_wire(peer, &self.user_agent)?;
-            let (connection, response) = self.deliver(&wire, peer, deadline).await?;
-            let response = self.receive(response, deadline).await?;
-            self.pool.keep(peer.clone(), connection, self.settings.idle);
-            Ok(response)
-        })
-    }
-
-    async fn connect(&self, peer: &Peer, deadline: Instant) -> Result<Connection, Error> {
-        let Settings {
-            plain_loopback,
-            plain_local,
-            plain_anywhere,
-            ..
-        } = self.settings;
-        if !(peer.tls || plain_loopback || plain_local || plain_anywhere) {
-            return Err(Error::unusable("http:// is not allowed here; use https://"));
-        }
-        connect(peer, &self.tls, &self.settings, deadline).await
-    }
-
-    /// Sends the request on a kept connection. If there is none, or it was closed before the
-    /// request was sent, opens a new one.
-    async fn deliver(
-        &self,
-        wire: &Wire,
-        peer: &Peer,
-        deadline: Instant,
-    ) -> Result<(Connection, hyper::Response<Incoming>), Error> {
-        if let Some(mut kept) = self.pool.take(peer, self.settings.idle) {
-            let wire = kept.addressed(wire, peer)?;
-            match within(
-                deadline,
-                Stage::Exchange,
-                kept.sender.try_send_request(wire),
-            )
-            .await?
-            {
-                Ok(response) => return Ok((kept, response)),
-                Err(refused) if refused.message().is_some() => {}
-                Err(refused) => return Err(broken(refused.error())),
+        request: &'a Request,
+    ) -> impl Future<Output = Result<(), Error>> + Send {
+        boxed(request.peer.to_string(), async move {
+            let Shared { settings, tls, .. } = &*self.shared;
+            let deadline = Instant::now() + settings.deadline;
+            let route = Route::new(request, settings, tls, hanging_up).await?;
+            match route.send(request.clone(), deadline).await {
+                Err(error) if error.cause != Cause::HungUp => Err(error),
+                _ => Ok(()),
             }
-        }
-        let mut connection = self.connect(peer, deadline).await?;
-        let wire = connection.addressed(wire, peer)?;
-        match within(
-            deadline,
-            Stage::Exchange,
-            connection.sender.try_send_request(wire),
-        )
-        .await?
-        {
-            Ok(response) => Ok((connection, response)),
-            Err(refused) if refused.message().is_some() => Err(Error::new(
-                ErrorKind::Reset,
-                Stage::Handshake,
-                "it closed the connection at once",
-            )),
-            Err(refused) => Err(broken(refused.error())),
-        }
-    }
-
-    /// Receives the body of the response.
-    async fn receive(
-        &self,
-        response: hyper::Response<Incoming>,
-        deadline: Instant,
-    ) -> Result<Response, Error> {
-        let (head, body) = response.into_parts();
-        let (status, limit) = (Some(head.status.as_u16()), self.settings.body_limit);
-        // If the announced length is too large, the body is not read.
-        if body.size_hint().lower() > limit as u64 {
-            return Err(too_large(limit).after(status));
-        }
-        let body = Limited::new(body, limit).collect();
-        let body = within(deadline, Stage::Exchange, body)
-            .await
-            .map_err(|error| error.after(status))?;
-        let body = body.map_err(|error| match error.downcast::<hyper::Error>() {
-            Ok(error) => broken(&error).after(status),
-            Err(_) => too_large(limit).after(status),
-        })?;
-        Ok(Response {
-            status: head.status.as_u16(),
-            headers: head.headers,
-            body: body.to_bytes(),
         })
     }
+
+    /// The routes that were used within [`IDLE`].
+    fn routes(&self) -> MutexGuard<'_, HashMap<Peer, (Route, Instant)>> {
+        let routes = self.shared.routes.lock();
+        let mut routes = routes.unwrap_or_else(PoisonError::into_inner);
+        routes.retain(|_, (_, used)| used.elapsed() < IDLE);
+        routes
+    }
 }
 
-/// The error of a connection that broke after the client had begun to send the request.
-pub(crate) fn broken(error: &hyper::Error) -> Error {
-    let kind = if error.is_parse() {
-        ErrorKind::Malformed
-    } else {
-        ErrorKind::Reset
+/// Names the host in the error of a request. The box keeps the code in this crate: the body of a
+/// plain `async fn` is compiled again in each crate that awaits it.
+pub(crate) fn boxed<'a, T>(
+    host: String,
+    request: impl Future<Output = Result<T, Error>> + Send + 'a,
+) -> Pin<Box<dyn Future<Output = Result<T, Error>> + Send + 'a>> {
+    Box::pin(async move { request.await.map_err(|error| error.at(host)) })
+}
+
+/// reqwest cannot only connect, so this closes each connection before reqwest gets it.
+fn hanging_up(builder: ClientBuilder) -> ClientBuilder {
+    fn hang_up<C>(connection: Result<C, BoxError>) -> Result<C, BoxError> {
+        connection.and(Err(Error::hung_up().into()))
+    }
+    builder.connector_layer(MapResultLayer::new(hang_up))
+}
+
+/// Receives the body of a response, of at most `limit` bytes.
+async fn receive(
+    mut response: reqwest::Response,
+    limit: usize,
+    deadline: Instant,
+) -> Result<Response, Error> {
+    let too_large = || {
+        let detail = format!("its response is larger than {limit} bytes");
+        Error::new(ErrorKind::BodyTooLarge, Delivery::Ambiguous, detail)
     };
-    Error::new(kind, Stage::Exchange, innermost(error))
-}
-
-fn too_large(limit: usize) -> Error {
-    Error::new(
-        ErrorKind::BodyTooLarge,
-        Stage::Exchange,
-        format!("its response is larger than {limit} bytes"),
-    )
-}
-
-/// The largest number of idle connections.
-const PEERS: usize = 16;
-
-/// The idle connections.
-#[derive(Debug, Default)]
-struct Pool {
-    // The lock is held for a map access, never across an await.
-    kept: Mutex<HashMap<Peer, Kept>>,
-}
-
-#[derive(Debug)]
-struct Kept {
-    connection: Connection,
-    since: Instant,
-}
-
-impl Pool {
-    /// A connection that is open and ready and was used within `idle`.
-    fn take(&self, peer: &Peer, idle: Duration) -> Option<Connection> {
-        let kept = self.lock().remove(peer)?;
-        (kept.connection.sender.is_ready() && kept.since.elapsed() < idle)
-            .then_some(kept.connection)
+    let announced = response.content_length().unwrap_or(0);
+    if announced > limit as u64 {
+        return Err(too_large());
     }
 
-    /// Keeps a connection, and drops those that are closed or were not used within `idle`.
-    fn keep(&self, peer: Peer, connection: Connection, idle: Duration) {
-        let mut kept = self.lock();
-        kept.retain(|_, kept| !kept.connection.sender.is_closed() && kept.since.elapsed() < idle);
-        if kept.len() < PEERS {
-            kept.insert(
-                peer,
-                Kept {
-                    connection,
-                    since: Instant::now(),
-                },
-            );
+    let mut body = Vec::with_capacity(announced as usize);
+    while let Some(chunk) = within(deadline, response.chunk()).await? {
+        if body.len() + chunk.len() > limit {
+            return Err(too_large());
         }
+        body.extend_from_slice(&chunk);
     }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<Peer, Kept>> {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner)
-    }
+    Ok(Response {
+        status: response.status().as_u16(),
+        headers: mem::take(response.headers_mut()),
+        body: body.into(),
+    })
 }

@@ -1,23 +1,10 @@
 //! The errors of a request, and whether it may have been processed.
 
-use std::fmt;
+use std::{fmt, io, iter};
 
 use rustls::CertificateError::{Expired, ExpiredContext};
 
-/// The step in which a request failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
-    /// Before the DNS lookup.
-    Prepare,
-    /// The DNS lookup.
-    Resolve,
-    /// Opening the TCP connection.
-    Connect,
-    /// The handshake of TLS and HTTP, before the first byte of the request.
-    Handshake,
-    /// Sending the request and receiving the response.
-    Exchange,
-}
+use crate::trust;
 
 /// What went wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,78 +55,137 @@ pub enum Delivery {
 
 /// A failed request. Contains the host of the peer and nothing else of the request, because the
 /// rest may be secret.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Error {
     /// What went wrong.
     pub kind: ErrorKind,
-    /// In which step it failed.
-    pub stage: Stage,
+    pub(crate) cause: Cause,
+    delivery: Delivery,
     /// The host, and the port if it is not the default one. Empty if the URL was invalid.
-    pub host: String,
-    /// The status of a response whose body could not be received.
-    pub status: Option<u16>,
+    host: String,
+    status: Option<u16>,
     detail: String,
-    has_expired: bool,
+}
+
+/// The causes that somebody asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cause {
+    Expired,
+    /// [`crate::Client::reach`] has closed a good connection.
+    HungUp,
+    Other,
 }
 
 impl Error {
-    pub(crate) fn new(kind: ErrorKind, stage: Stage, detail: impl Into<String>) -> Error {
+    pub(crate) fn new(kind: ErrorKind, delivery: Delivery, detail: impl Into<String>) -> Error {
         Error {
             kind,
-            stage,
+            cause: Cause::Other,
+            delivery,
             host: String::new(),
             status: None,
             detail: detail.into(),
-            has_expired: false,
         }
     }
 
     pub(crate) fn unusable(detail: impl Into<String>) -> Error {
-        Error::new(ErrorKind::Unusable, Stage::Prepare, detail)
+        Error::new(ErrorKind::Unusable, Delivery::NotSent, detail)
     }
 
-    /// A TLS handshake that rustls has ended.
-    pub(crate) fn tls(error: &rustls::Error, detail: String) -> Error {
-        let has_expired = matches!(
-            error,
-            rustls::Error::InvalidCertificate(Expired | ExpiredContext { .. })
-        );
+    pub(crate) fn hung_up() -> Error {
         Error {
-            has_expired,
-            ..Error::new(ErrorKind::Tls, Stage::Handshake, detail)
+            cause: Cause::HungUp,
+            ..Error::unusable("the connection was only tried")
         }
+    }
+
+    /// Every error of reqwest passes here or through [`Error::of_builder`], because it prints its
+    /// URL.
+    pub(crate) fn of_request(error: reqwest::Error) -> Error {
+        let error = error.without_url();
+        if !error.is_connect() {
+            let is_malformed = find(&error).is_some_and(hyper::Error::is_parse);
+            let kind = if is_malformed {
+                ErrorKind::Malformed
+            } else {
+                ErrorKind::Reset
+            };
+            return Error::new(kind, Delivery::Ambiguous, innermost(&error));
+        }
+
+        if error.is_timeout() {
+            let detail = "no connection was opened in time";
+            return Error::new(ErrorKind::Timeout, Delivery::NotSent, detail);
+        }
+        Error::of_connection(&error)
+    }
+
+    pub(crate) fn of_builder(error: reqwest::Error) -> Error {
+        Error::unusable(innermost(&error.without_url()))
+    }
+
+    /// A failure before the first byte of the request: in the resolver, TCP, a tunnel or TLS.
+    pub(crate) fn of_connection(error: &Source) -> Error {
+        use io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
+
+        if let Some(ours) = find::<Error>(error) {
+            return ours.clone();
+        }
+        if let Some(tls) = find::<rustls::Error>(error) {
+            let mut error = Error::new(ErrorKind::Tls, Delivery::NotSent, trust::explain(tls));
+            if let rustls::Error::InvalidCertificate(Expired | ExpiredContext { .. }) = tls {
+                error.cause = Cause::Expired;
+            }
+            return error;
+        }
+
+        let is_reset = causes(error)
+            .filter_map(|cause| cause.downcast_ref::<io::Error>())
+            .any(|cause| matches!(cause.kind(), BrokenPipe | ConnectionReset | UnexpectedEof));
+        let kind = if is_reset {
+            ErrorKind::Reset
+        } else {
+            ErrorKind::Connect
+        };
+        Error::new(kind, Delivery::NotSent, innermost(error))
     }
 
     pub(crate) fn at(self, host: String) -> Error {
         Error { host, ..self }
     }
 
-    /// The same error, of the proxy at `proxy`.
-    pub(crate) fn of_proxy(self, proxy: &str) -> Error {
-        Error {
-            detail: format!("the proxy {proxy}: {}", self.detail),
-            ..self
+    /// Names the proxy, unless the error shows that the peer was reached.
+    pub(crate) fn through(self, proxy: &str) -> Error {
+        if self.delivery == Delivery::Ambiguous || self.kind == ErrorKind::Tls {
+            return self;
         }
+        // hyper-util does not export the type of these errors.
+        let detail = match self.detail.as_str() {
+            "tunnel error: unsuccessful" => "it refuses the connection",
+            "tunnel error: proxy authorization required" => {
+                "it refuses the connection with status 407"
+            }
+            other => other,
+        };
+        let detail = format!("the proxy {proxy}: {detail}");
+        Error { detail, ..self }
     }
 
-    pub(crate) fn after(self, status: Option<u16>) -> Error {
+    pub(crate) fn after(self, status: u16) -> Error {
+        let status = Some(status);
         Error { status, ..self }
     }
 
     /// Whether the peer may have processed the request.
     #[must_use]
     pub fn delivery(&self) -> Delivery {
-        if self.stage == Stage::Exchange {
-            Delivery::Ambiguous
-        } else {
-            Delivery::NotSent
-        }
+        self.delivery
     }
 
     /// Whether the handshake failed because the peer's certificate has expired.
     #[must_use]
     pub fn is_certificate_expired(&self) -> bool {
-        self.has_expired
+        self.cause == Cause::Expired
     }
 
     /// The status of the response, if one had begun.
@@ -160,11 +206,23 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
+type Source = dyn std::error::Error + 'static;
+
+/// An error and all beneath it. The `source` of an `io::Error` would skip the error that it wraps.
+fn causes(error: &Source) -> impl Iterator<Item = &Source> {
+    iter::successors(Some(error), |&error| {
+        match error.downcast_ref::<io::Error>() {
+            Some(wrapper) => wrapper.get_ref().map(|inner| inner as &Source),
+            None => error.source(),
+        }
+    })
+}
+
+fn find<E: std::error::Error + 'static>(error: &Source) -> Option<&E> {
+    causes(error).find_map(|cause| cause.downcast_ref())
+}
+
 /// The innermost cause of an error, which has the useful text.
-pub(crate) fn innermost(error: &(dyn std::error::Error + 'static)) -> String {
-    let mut error = error;
-    while let Some(beneath) = error.source() {
-        error = beneath;
-    }
-    error.to_string()
+fn innermost(error: &Source) -> String {
+    causes(error).last().unwrap_or(error).to_string()
 }

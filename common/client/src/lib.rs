@@ -1,10 +1,10 @@
 //! An HTTP client with one deadline for the whole request, a limit for the response, and errors
 //! that contain no secrets.
 //!
-//! A [`Client`] keeps one idle connection per host and uses TLS through rustls, with the root
-//! certificates of Mozilla, of the system and of the user. It follows no redirects, uses a proxy
-//! only if it is given [`Proxies`], and only repeats a request that was not sent. Every [`Error`]
-//! says whether the request may have been processed ([`Error::delivery`]).
+//! A [`Client`] wraps reqwest. It keeps one idle connection per host and uses TLS through rustls,
+//! with the root certificates of Mozilla, of the system and of the user. It follows no redirects,
+//! uses a proxy only if it is given [`Proxies`], and only repeats a request that was not sent.
+//! Every [`Error`] says whether the request may have been processed ([`Error::delivery`]).
 //!
 //! The URL of a webhook is a secret. No path, query, header or body is shown by `Debug` or
 //! `Display`.
@@ -25,23 +25,23 @@
 mod avahi;
 mod blocking;
 mod client;
-mod connect;
 mod error;
 mod lookup;
 mod message;
 mod probe;
 mod proxy;
+mod route;
 mod settings;
 mod tls;
 mod trust;
 
 pub use bytes::Bytes;
 pub use hyper::Method;
-pub use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
+pub use hyper::header::{HeaderMap, HeaderValue};
 
 pub use crate::blocking::Blocking;
 pub use crate::client::Client;
-pub use crate::error::{Delivery, Error, ErrorKind, Stage};
+pub use crate::error::{Delivery, Error, ErrorKind};
 pub use crate::lookup::{addresses, lookup};
 pub use crate::message::{Request, Response};
 pub use crate::probe::{Probed, probe};

@@ -3,19 +3,20 @@
 use std::fmt;
 
 use bytes::Bytes;
-use http_body_util::Full;
 use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
 use hyper::{Method, Uri};
+use reqwest::Url;
 
 use crate::error::Error;
 
 /// A request. `Debug` shows the method and the host.
 #[derive(Clone)]
 pub struct Request {
-    pub(crate) method: Method,
-    pub(crate) uri: Uri,
-    pub(crate) headers: HeaderMap,
-    pub(crate) body: Bytes,
+    method: Method,
+    pub(crate) url: Url,
+    pub(crate) peer: Peer,
+    headers: HeaderMap,
+    body: Bytes,
 }
 
 impl Request {
@@ -26,13 +27,13 @@ impl Request {
     pub fn new(method: Method, address: &str) -> Result<Request, Error> {
         // The messages of the parser are not used, here and below, because they may contain a
         // secret.
-        let uri: Uri = address
-            .parse()
-            .map_err(|_| Error::unusable("the URL is invalid"))?;
-        Peer::of(&uri)?;
+        let invalid = || Error::unusable("the URL is invalid");
+        // `Url` alone would repair a space or a missing slash, and hide the mistake.
+        let peer = Peer::of(&address.parse().map_err(|_| invalid())?)?;
         Ok(Request {
             method,
-            uri,
+            url: address.parse().map_err(|_| invalid())?,
+            peer,
             headers: HeaderMap::new(),
             body: Bytes::new(),
         })
@@ -61,33 +62,23 @@ impl Request {
         self
     }
 
-    /// The request as it is sent: path and query in the request line, the host in its header.
-    pub(crate) fn into_wire(
-        self,
-        peer: &Peer,
-        user_agent: &HeaderValue,
-    ) -> Result<hyper::Request<Full<Bytes>>, Error> {
-        let mut wire = hyper::Request::new(Full::new(self.body));
-        *wire.method_mut() = self.method;
-        let path = self.uri.path_and_query().cloned();
-        *wire.uri_mut() = path.map_or_else(|| Uri::from_static("/"), Uri::from);
-        *wire.headers_mut() = self.headers;
-        let host = HeaderValue::try_from(peer.to_string())
-            .map_err(|_| Error::unusable("this is not a valid host name"))?;
-        wire.headers_mut().insert(header::HOST, host);
-        wire.headers_mut()
-            .entry(header::USER_AGENT)
-            .or_insert_with(|| user_agent.clone());
-        Ok(wire)
+    pub(crate) fn into_reqwest(mut self) -> reqwest::Request {
+        // `Url` puts the host into lower case, but S3's signature covers it as it is written.
+        if let Ok(host) = HeaderValue::try_from(self.peer.to_string()) {
+            self.headers.insert(header::HOST, host);
+        }
+        let mut request = reqwest::Request::new(self.method, self.url);
+        *request.headers_mut() = self.headers;
+        *request.body_mut() = Some(self.body.into());
+        request
     }
 }
 
 impl fmt::Debug for Request {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let host = self.uri.host().unwrap_or_default();
         out.debug_struct("Request")
             .field("method", &self.method)
-            .field("host", &host)
+            .field("host", &self.peer.host)
             .finish_non_exhaustive()
     }
 }
@@ -121,7 +112,7 @@ impl fmt::Debug for Response {
     }
 }
 
-/// The server of a URL. Connections are kept per peer.
+/// The server of a URL, as it is written there.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Peer {
     pub(crate) tls: bool,

@@ -1,16 +1,16 @@
 //! Asks a server only for its status and its certificate, which may be expired or not trusted. It
 //! does not matter who answers, so the request must have no password.
 
+use std::convert::identity;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use hyper::header::HeaderValue;
 use tokio::time::Instant;
 
-use crate::client::broken;
-use crate::connect::{Boxed, connect, within};
-use crate::error::{Error, Stage};
-use crate::message::{Peer, Request};
+use crate::client::boxed;
+use crate::error::Error;
+use crate::message::Request;
+use crate::route::Route;
 use crate::settings::Settings;
 use crate::tls::Tls;
 
@@ -27,41 +27,24 @@ pub struct Probed {
 ///
 /// # Errors
 /// As [`crate::Client::send`].
-pub async fn probe(request: Request, timeout: Duration) -> Result<Probed, Error> {
-    fn boxed(request: Request, timeout: Duration) -> Boxed<'static, Probed> {
-        Box::pin(send(request, timeout))
-    }
-    boxed(request, timeout).await
-}
+pub fn probe(
+    request: Request,
+    timeout: Duration,
+) -> impl Future<Output = Result<Probed, Error>> + Send {
+    boxed(request.peer.to_string(), async move {
+        let (deadline, seen) = (Instant::now() + timeout, Arc::new(OnceLock::new()));
+        let tls = Tls::accepting_any(Arc::clone(&seen))?;
+        let settings = Settings {
+            deadline: timeout,
+            plain_anywhere: true,
+            ..Settings::default()
+        };
 
-async fn send(request: Request, timeout: Duration) -> Result<Probed, Error> {
-    let (peer, deadline) = (Peer::of(&request.uri)?, Instant::now() + timeout);
-    let settings = Settings {
-        plain_anywhere: true,
-        ..Settings::default()
-    };
-    let agent = HeaderValue::from_str(&settings.user_agent)
-        .map_err(|_| Error::unusable("the user agent is invalid"))?;
-    let (wire, seen) = (request.into_wire(&peer, &agent)?, Arc::new(OnceLock::new()));
-    let exchange = async {
-        let mut connection = connect(
-            &peer,
-            &Tls::accepting_any(Arc::clone(&seen))?,
-            &settings,
-            deadline,
-        )
-        .await?;
-        within(
-            deadline,
-            Stage::Exchange,
-            connection.sender.send_request(wire),
-        )
-        .await?
-        .map_err(|error| broken(&error))
-    };
-    let response = exchange.await.map_err(|error| error.at(peer.to_string()))?;
-    Ok(Probed {
-        status: response.status().as_u16(),
-        certificate: seen.get().cloned(),
+        let route = Route::new(&request, &settings, &tls, identity).await?;
+        let response = route.send(request, deadline).await?;
+        Ok(Probed {
+            status: response.status().as_u16(),
+            certificate: seen.get().cloned(),
+        })
     })
 }

@@ -11,6 +11,7 @@ use hyper::Uri;
 use hyper::header::HeaderValue;
 use hyper_util::client::proxy::matcher::Matcher;
 
+use crate::error::Error;
 use crate::message::Peer;
 
 /// Endings of names that exist in local networks and clusters only.
@@ -36,7 +37,18 @@ pub struct Proxies {
 #[derive(Clone, Debug)]
 pub(crate) struct Proxy {
     pub(crate) peer: Peer,
-    pub(crate) authorization: Option<HeaderValue>,
+    authorization: Option<HeaderValue>,
+}
+
+impl Proxy {
+    /// The password goes as a header, so that no URL in reqwest contains it.
+    pub(crate) fn for_reqwest(&self) -> Result<reqwest::Proxy, Error> {
+        let mut proxy = reqwest::Proxy::all(self.peer.origin()).map_err(Error::of_builder)?;
+        if let Some(authorization) = &self.authorization {
+            proxy = proxy.custom_http_auth(authorization.clone());
+        }
+        Ok(proxy)
+    }
 }
 
 impl Proxies {

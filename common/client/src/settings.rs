@@ -8,7 +8,8 @@ use crate::proxy::Proxies;
 /// Settings of a client.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// The timeout of a request, from the DNS lookup to the last byte of the response.
+    /// The timeout of a request, from the DNS lookup to the last byte of the response. Four
+    /// fifths of it may be spent on connecting.
     pub deadline: Duration,
     /// The largest body of a response, in bytes.
     pub body_limit: usize,
@@ -33,8 +34,6 @@ pub struct Settings {
     pub plain_anywhere: bool,
     /// The proxies for hosts on the internet.
     pub proxies: Proxies,
-    /// How long an idle connection is kept open.
-    pub idle: Duration,
     /// The header `User-Agent`.
     pub user_agent: String,
 }
@@ -53,7 +52,6 @@ impl Default for Settings {
             plain_local: false,
             plain_anywhere: false,
             proxies: Proxies::default(),
-            idle: Duration::from_secs(60),
             user_agent: concat!("gjallarhorn/", env!("CARGO_PKG_VERSION")).to_owned(),
         }
     }

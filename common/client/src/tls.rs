@@ -1,6 +1,5 @@
 //! The TLS configuration and the handshake.
 
-use std::io;
 use std::sync::{Arc, OnceLock};
 
 use rustls::ClientConfig;
@@ -13,7 +12,7 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio_rustls::TlsConnector;
 pub use tokio_rustls::client::TlsStream;
 
-use crate::error::{Error, ErrorKind, Stage, innermost};
+use crate::error::Error;
 use crate::settings::{Identity, Settings};
 use crate::trust::{self, Trusted, Verifier};
 
@@ -25,8 +24,6 @@ const SESSIONS: usize = 16;
 #[derive(Clone, Debug)]
 pub struct Tls {
     config: Arc<ClientConfig>,
-    /// As in [`Settings`].
-    server_name: Option<String>,
 }
 
 impl Tls {
@@ -35,10 +32,8 @@ impl Tls {
     /// # Errors
     /// `unusable`: there is no certificate in `extra_roots`, or an invalid one.
     pub fn new(extra_roots: Option<&[u8]>) -> Result<Tls, Error> {
-        Ok(Tls {
-            config: Arc::new(config(Trusted::also(extra_roots)?, None)?),
-            server_name: None,
-        })
+        let config = Arc::new(config(Trusted::also(extra_roots)?, None, None)?);
+        Ok(Tls { config })
     }
 
     pub(crate) fn for_http(settings: &Settings) -> Result<Tls, Error> {
@@ -51,20 +46,23 @@ impl Tls {
             .only_certificate
             .as_deref()
             .map_or(Ok(usual), Trusted::only)?;
-        let mut config = config(trusted, settings.identity.as_ref())?;
+        let name = settings.server_name.as_deref().map(name).transpose()?;
+        let mut config = config(trusted, name, settings.identity.as_ref())?;
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
         Ok(Tls {
             config: Arc::new(config),
-            server_name: settings.server_name.clone(),
         })
     }
 
     /// For one connection, whose certificate is put into `seen`.
     pub(crate) fn accepting_any(seen: Arc<OnceLock<Vec<u8>>>) -> Result<Tls, Error> {
-        Ok(Tls {
-            config: Arc::new(config(Trusted::Probe(seen), None)?),
-            server_name: None,
-        })
+        let config = Arc::new(config(Trusted::Probe(seen), None, None)?);
+        Ok(Tls { config })
+    }
+
+    /// A copy for reqwest, which shares the sessions.
+    pub(crate) fn config(&self) -> ClientConfig {
+        ClientConfig::clone(&self.config)
     }
 
     /// Encrypts a connection to `host`. The caller sets the deadline.
@@ -77,25 +75,25 @@ impl Tls {
         host: &str,
         stream: S,
     ) -> Result<TlsStream<S>, Error> {
-        let host = self.server_name.as_deref().unwrap_or(host);
-        let name = ServerName::try_from(host.to_owned())
-            .map_err(|_| Error::unusable("this is not a valid host name"))?;
+        let name = name(host)?;
         trust::read_system().await;
         TlsConnector::from(Arc::clone(&self.config))
             .connect(name, stream)
             .await
-            .map_err(|error| broken(&error))
+            .map_err(|error| Error::of_connection(&error))
     }
 }
 
-fn broken(error: &io::Error) -> Error {
-    match error.get_ref().and_then(|inner| inner.downcast_ref()) {
-        Some(error) => Error::tls(error, trust::explain(error)),
-        None => Error::new(ErrorKind::Reset, Stage::Handshake, innermost(error)),
-    }
+fn name(host: &str) -> Result<ServerName<'static>, Error> {
+    ServerName::try_from(host.to_owned())
+        .map_err(|_| Error::unusable("this is not a valid host name"))
 }
 
-fn config(trusted: Trusted, identity: Option<&Identity>) -> Result<ClientConfig, Error> {
+fn config(
+    trusted: Trusted,
+    name: Option<ServerName<'static>>,
+    identity: Option<&Identity>,
+) -> Result<ClientConfig, Error> {
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let certificate = identity
         .map(|identity| certified(identity, &provider))
@@ -108,6 +106,7 @@ fn config(trusted: Trusted, identity: Option<&Identity>) -> Result<ClientConfig,
         .dangerous()
         .with_custom_certificate_verifier(Arc::new(Verifier {
             trusted,
+            name,
             algorithms,
         }));
     let mut config = match certificate {

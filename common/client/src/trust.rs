@@ -105,6 +105,8 @@ impl Trusted {
 #[derive(Debug)]
 pub(crate) struct Verifier {
     pub(crate) trusted: Trusted,
+    /// The name that the certificate must have, in place of the host's.
+    pub(crate) name: Option<ServerName<'static>>,
     pub(crate) algorithms: WebPkiSupportedAlgorithms,
 }
 
@@ -154,7 +156,7 @@ impl ServerCertVerifier for Verifier {
             Err(error) if is_listed && is_authority(&error) => {}
             signed => signed?,
         }
-        match verify_server_name(&parsed, name) {
+        match verify_server_name(&parsed, self.name.as_ref().unwrap_or(name)) {
             // Nor does it write a name where clients look for one. Whoever has this key could sign
             // for any name.
             Err(error) if is_listed && has_no_name(&error) => {}

@@ -90,12 +90,7 @@ fn targets_and_heartbeat_on_the_internet_are_asked_through_the_proxy() -> Result
         &[("HTTPS_PROXY", &proxy), ("HTTP_PROXY", &proxy)],
     )?;
     assert_eq!(
-        (
-            code,
-            output
-                .matches("refuses the connection with status 403")
-                .count()
-        ),
+        (code, output.matches("refuses the connection").count()),
         (Some(1), 3),
         "{output}"
     );

@@ -63,9 +63,12 @@ async fn a_connection_is_kept_and_replaced_when_it_was_closed() {
 #[tokio::test]
 async fn an_idle_connection_is_closed_after_a_while() {
     let peer = Peer::plain(OK).await;
-    let client = client(|settings| settings.idle = Duration::ZERO);
+    let client = client(|_| ());
     for _ in 0..2 {
         client.send(peer.plain_request()).await.unwrap();
+        tokio::time::pause();
+        tokio::time::advance(crate::route::IDLE).await;
+        tokio::time::resume();
     }
     assert_eq!(peer.connections(), 2);
 }
@@ -102,10 +105,42 @@ async fn a_reset_after_the_request_is_ambiguous() {
         Peer::start(|_, mut stream| async move { drop(read_request(&mut stream).await) }).await;
     let error = failure(&client(|_| ()), peer.plain_request()).await;
     assert_eq!(
-        (error.kind, error.delivery(), error.status),
+        (error.kind, error.delivery(), error.status()),
         (ErrorKind::Reset, Delivery::Ambiguous, None)
     );
-    assert_eq!(error.host, peer.address.to_string());
+    let beginning = format!("talk to {}: reset: ", peer.address);
+    assert!(error.to_string().starts_with(&beginning), "{error}");
+}
+
+/// Many clients repeat a request if a kept connection breaks, which would be an unmarked duplicate.
+#[tokio::test]
+async fn a_request_that_arrived_on_a_kept_connection_is_not_repeated() {
+    let peer = Peer::start(|_, mut stream| async move {
+        read_request(&mut stream).await;
+        stream.write_all(OK.as_bytes()).await.unwrap();
+        read_request(&mut stream).await;
+    })
+    .await;
+    let client = client(|_| ());
+    client.send(peer.plain_request()).await.unwrap();
+    let error = failure(&client, peer.plain_request()).await;
+    assert_eq!(
+        (error.delivery(), peer.connections()),
+        (Delivery::Ambiguous, 1)
+    );
+}
+
+#[tokio::test]
+async fn the_host_is_sent_as_it_is_written() {
+    let peer = Peer::start(|_, mut stream| async move {
+        let request = read_request(&mut stream).await.unwrap();
+        let answer = format!("HTTP/1.1 200 OK\r\n\r\n{request}");
+        stream.write_all(answer.as_bytes()).await.unwrap();
+    })
+    .await;
+    let response = client(|_| ()).send(peer.request("http", "LocalHost")).await;
+    let request = String::from_utf8(response.unwrap().body.into()).unwrap();
+    assert!(request.contains("host: LocalHost:"), "{request}");
 }
 
 #[tokio::test]
@@ -148,7 +183,7 @@ async fn a_response_that_stalls_times_out() {
     let quick = client(|settings| settings.deadline = Duration::from_millis(100));
     let silent = failure(&quick, hold("").await.plain_request()).await;
     assert_eq!(
-        (silent.kind, silent.delivery(), silent.status),
+        (silent.kind, silent.delivery(), silent.status()),
         (ErrorKind::Timeout, Delivery::Ambiguous, None)
     );
     let half = failure(
@@ -158,7 +193,7 @@ async fn a_response_that_stalls_times_out() {
             .plain_request(),
     )
     .await;
-    assert_eq!((half.kind, half.status), (ErrorKind::Timeout, Some(200)));
+    assert_eq!((half.kind, half.status()), (ErrorKind::Timeout, Some(200)));
 }
 
 #[tokio::test]
@@ -186,7 +221,7 @@ async fn the_error_of_an_incomplete_response_has_its_status() {
     })
     .await;
     let error = failure(&client(|_| ()), peer.plain_request()).await;
-    assert_eq!((error.kind, error.status), (ErrorKind::Reset, Some(200)));
+    assert_eq!((error.kind, error.status()), (ErrorKind::Reset, Some(200)));
 }
 
 #[tokio::test]
@@ -202,7 +237,7 @@ async fn a_response_over_the_limit_is_refused() {
     for peer in [said, unsaid] {
         let error = failure(&client, peer.plain_request()).await;
         assert_eq!(
-            (error.kind, error.status),
+            (error.kind, error.status()),
             (ErrorKind::BodyTooLarge, Some(200))
         );
     }
@@ -230,4 +265,29 @@ async fn an_invalid_response_is_an_error() {
     })
     .await;
     failure(&client(|_| ()), endless.plain_request()).await;
+}
+
+/// The IPv6 address leads to a listener whose queue is full, so it stays silent.
+#[tokio::test]
+async fn ipv4_is_used_if_ipv6_does_not_answer() {
+    let peer = Peer::plain(OK).await;
+    let silent = SocketAddr::from(([127, 0, 0, 2], peer.address.port()));
+    let socket = tokio::net::TcpSocket::new_v4().unwrap();
+    socket.bind(silent).unwrap();
+    let _listener = socket.listen(0).unwrap();
+    let _queued = TcpStream::connect(silent).await.unwrap();
+
+    let request = peer.request("http", "both.invalid");
+    let settings = Settings {
+        plain_loopback: true,
+        ..Settings::default()
+    };
+    let tls = Tls::new(None).unwrap();
+    let route = crate::route::Route::new(&request, &settings, &tls, |builder| {
+        let both = ["[::ffff:127.0.0.2]:0", "127.0.0.1:0"].map(|text| text.parse().unwrap());
+        builder.resolve_to_addrs("both.invalid", &both)
+    });
+    let deadline = tokio::time::Instant::now() + TIMEOUT;
+    let response = route.await.unwrap().send(request, deadline).await.unwrap();
+    assert_eq!(response.status(), 200);
 }

@@ -6,9 +6,9 @@ use std::sync::Mutex;
 use super::*;
 
 const OK: &str = "HTTP/1.1 204 No Content\r\n\r\n";
-const OUTSIDE: &str = "203.0.113.7";
+pub(super) const OUTSIDE: &str = "203.0.113.7";
 
-fn proxies(variables: &[(&str, &str)]) -> Proxies {
+pub(super) fn proxies(variables: &[(&str, &str)]) -> Proxies {
     Proxies::from_environment(&|name| {
         variables
             .iter()
@@ -19,7 +19,7 @@ fn proxies(variables: &[(&str, &str)]) -> Proxies {
 
 /// A proxy that says `answer` to each request, and then connects to `behind`. Returns its URL and
 /// the heads of the requests.
-async fn proxy(
+pub(super) async fn proxy(
     answer: &'static str,
     behind: Option<SocketAddr>,
 ) -> (String, Arc<Mutex<Vec<String>>>) {
@@ -71,10 +71,14 @@ async fn https_goes_through_one_tunnel_and_the_proxy_sees_no_secret() {
         );
     }
     let target = format!("{OUTSIDE}:{}", server.address.port());
-    let head = format!(
-        "CONNECT {target} HTTP/1.1\r\nhost: {target}\r\nproxy-authorization: Basic bWU6cEBzcw==\r\n\r\n"
+    let heads = heads.lock().unwrap();
+    assert_eq!(heads.len(), 1);
+    assert!(
+        heads[0].starts_with(&format!("CONNECT {target} HTTP/1.1\r\n"))
+            && heads[0].contains("proxy-authorization: Basic bWU6cEBzcw==\r\n")
+            && !heads[0].contains(TOKEN),
+        "{heads:?}"
     );
-    assert_eq!(*heads.lock().unwrap(), [head]);
 }
 
 #[tokio::test]
@@ -131,6 +135,16 @@ async fn a_proxy_that_refuses_is_named_and_nothing_was_sent() {
             "talk to {OUTSIDE}: connect: the proxy {address}: it refuses the connection with status 407"
         )
     );
+}
+
+#[tokio::test]
+async fn reaching_a_server_asks_the_proxy_for_a_tunnel() {
+    let (url, heads) = proxy("HTTP/1.1 403 Forbidden\r\n\r\n", None).await;
+    let client = client(|settings| settings.proxies = proxies(&[("HTTPS_PROXY", &url)]));
+    let request = Request::new(Method::GET, &format!("https://{OUTSIDE}/{TOKEN}")).unwrap();
+    let error = client.reach(&request).await.unwrap_err().to_string();
+    assert!(error.ends_with(": it refuses the connection"), "{error}");
+    assert_eq!(heads.lock().unwrap().len(), 1);
 }
 
 #[tokio::test]

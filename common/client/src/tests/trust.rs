@@ -1,6 +1,9 @@
 //! Which servers the client trusts.
 
+use reqwest::dns::Resolve as _;
+
 use super::*;
+use crate::route::Allowed;
 
 const OK: &str = "HTTP/1.1 204 No Content\r\n\r\n";
 
@@ -146,8 +149,8 @@ async fn a_server_without_tls_or_without_an_answer_gets_no_request() {
     let quick = client(|settings| settings.deadline = Duration::from_millis(100));
     let error = failure(&quick, silent.request("https", "localhost")).await;
     assert_eq!(
-        (error.kind, error.stage, error.delivery()),
-        (ErrorKind::Timeout, Stage::Handshake, Delivery::NotSent)
+        (error.kind, error.delivery()),
+        (ErrorKind::Timeout, Delivery::NotSent)
     );
 }
 
@@ -186,21 +189,81 @@ async fn http_is_only_allowed_to_this_machine() {
 fn http_can_be_allowed_in_the_local_network_or_everywhere() {
     let allowed = |plain_local, plain_anywhere| {
         let settings = Settings {
+            plain_loopback: true,
             plain_local,
             plain_anywhere,
             ..Settings::default()
         };
+        let request = Request::new(Method::GET, "http://peer/").unwrap();
+        let allowed = Allowed::of(&request.peer, &settings).unwrap();
         [
             "127.0.0.1:80",
             "192.168.1.5:80",
             "[fd00::5]:80",
             "192.0.2.1:80",
         ]
-        .map(|address| crate::connect::allow_plain(&[address.parse().unwrap()], &settings).is_ok())
+        .map(|address| allowed.check(&[address.parse().unwrap()]).is_ok())
     };
     assert_eq!(allowed(false, false), [true, false, false, false]);
     assert_eq!(allowed(true, false), [true, true, true, false]);
     assert_eq!(allowed(false, true), [true; 4]);
+}
+
+/// The system's resolver reads this name as 192.0.2.1, without the DNS. For reqwest it is an
+/// address, which skips our resolver. Nothing is connected.
+#[tokio::test]
+async fn http_is_refused_for_a_name_or_a_number_that_leads_elsewhere() {
+    const ELSEWHERE: &str = "3221225985";
+    let found = Allowed::Local.resolve(ELSEWHERE.parse().unwrap()).await;
+    let error = found.err().unwrap().to_string();
+    assert!(error.contains("only allowed in the local"), "{error}");
+
+    let request = Request::new(Method::GET, &format!("http://{ELSEWHERE}/")).unwrap();
+    let settings = Settings {
+        plain_local: true,
+        ..Settings::default()
+    };
+    let tls = Tls::new(None).unwrap();
+    let route = crate::route::Route::new(&request, &settings, &tls, |builder| builder).await;
+    assert_eq!(
+        route.err().map(|error| error.kind),
+        Some(ErrorKind::Unusable)
+    );
+}
+
+#[tokio::test]
+async fn the_name_of_the_settings_replaces_that_of_the_url() {
+    let authority = Authority::new();
+    let client = client(|settings| {
+        settings.extra_roots = Some(authority.pem());
+        settings.server_name = Some("kubernetes".to_owned());
+    });
+    for (name, is_accepted) in [("kubernetes", true), ("127.0.0.1", false)] {
+        let peer = tls_peer(authority.acceptor(name, |_| ())).await;
+        let outcome = client.send(peer.request("https", "127.0.0.1")).await;
+        assert_eq!(outcome.is_ok(), is_accepted, "{name}: {outcome:?}");
+    }
+}
+
+#[tokio::test]
+async fn reaching_a_server_checks_its_certificate_and_sends_nothing() {
+    let authority = Authority::new();
+    let acceptor = authority.acceptor("localhost", |_| ());
+    let (seen, mut requests) = tokio::sync::mpsc::unbounded_channel();
+    let peer = Peer::start(move |_, stream| {
+        let (acceptor, seen) = (acceptor.clone(), seen.clone());
+        async move {
+            if let Ok(mut stream) = acceptor.accept(stream).await {
+                seen.send(read_request(&mut stream).await).unwrap();
+            }
+        }
+    })
+    .await;
+    let request = peer.request("https", "localhost");
+    trusting(&authority).reach(&request).await.unwrap();
+    assert_eq!(requests.recv().await, Some(None));
+    let error = client(|_| ()).reach(&request).await.unwrap_err();
+    assert_eq!(error.kind, ErrorKind::Tls, "{error}");
 }
 
 /// A server whose certificate is its own authority, as `openssl req -x509` makes it, and a client
