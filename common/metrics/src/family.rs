@@ -15,9 +15,6 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Every kind.
-    pub const ALL: [Kind; 3] = [Kind::Gauge, Kind::Counter, Kind::Histogram];
-
     /// The word on a TYPE line.
     #[must_use]
     pub const fn word(self) -> &'static str {

@@ -3,7 +3,7 @@
 //! Start at [`family`]: a role declares the table of its metrics with [`families!`], with name,
 //! help, type, unit and labels. It fills a [`Snapshot`] with samples; a wrong number of labels does
 //! not compile. [`encode()`] writes snapshots as a page for Prometheus. [`lint`] checks a table
-//! against the naming conventions, and [`parse`] reads a page strictly, for tests.
+//! against the naming conventions.
 //!
 //! This crate uses no files, clocks, sockets or environment variables.
 
@@ -11,7 +11,6 @@ pub mod encode;
 pub mod family;
 pub mod histogram;
 pub mod lint;
-pub mod parse;
 pub mod snapshot;
 pub mod value;
 

@@ -17,47 +17,6 @@ pub enum Value {
 }
 
 impl Value {
-    /// The value as Prometheus stores it: integers above 2^53 are rounded to the nearest float.
-    #[must_use]
-    #[expect(
-        clippy::cast_precision_loss,
-        reason = "the store keeps floats; the exact value is in the text"
-    )]
-    pub fn as_f64(self) -> f64 {
-        match self {
-            Value::Integer(value) => value as f64,
-            Value::Signed(value) => value as f64,
-            Value::Float(value) => value,
-        }
-    }
-
-    /// Parses a value as this crate writes it; `None` for other formats (`inf`, `0x1p3`, `1_000`,
-    /// an empty text).
-    #[must_use]
-    pub fn parse(text: &str) -> Option<Value> {
-        match text {
-            "NaN" => return Some(Value::Float(f64::NAN)),
-            "+Inf" => return Some(Value::Float(f64::INFINITY)),
-            "-Inf" => return Some(Value::Float(f64::NEG_INFINITY)),
-            _ => {}
-        }
-        if !text
-            .bytes()
-            .all(|byte| byte.is_ascii_digit() || matches!(byte, b'-' | b'.' | b'e'))
-        {
-            return None;
-        }
-        let exact = text
-            .parse()
-            .map(Value::Integer)
-            .or_else(|_| text.parse().map(Value::Signed));
-        match exact {
-            // Minus zero is a float.
-            Ok(Value::Signed(0)) | Err(_) => text.parse().ok().map(Value::Float),
-            Ok(value) => Some(value),
-        }
-    }
-
     /// Appends the value as in [`Display`](fmt::Display). Most values are 0 or 1, which are ten
     /// times faster to write without formatting.
     pub(crate) fn write(self, out: &mut String) {
@@ -155,16 +114,5 @@ mod tests {
         ] {
             assert_eq!(value.to_string(), text);
         }
-    }
-
-    #[test]
-    fn only_our_own_spelling_is_read_back() {
-        for text in [
-            "", " 1", "1 ", "inf", "nan", "Inf", "0x10", "1_000", "1e", "--1", "+1", "1E5", "e",
-            ".",
-        ] {
-            assert_eq!(Value::parse(text), None, "{text:?}");
-        }
-        assert!(matches!(Value::parse("-0"), Some(Value::Float(zero)) if zero.is_sign_negative()));
     }
 }

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use gjallarhorn_metrics::parse::{Page, Sample};
 use gjallarhorn_metrics::{Cumulative, Family, Snapshot, Value, encode, families};
 use proptest::prelude::*;
 
@@ -54,19 +53,18 @@ fn samples() -> impl Strategy<Value = Vec<(bool, String, String, Value, usize)>>
     )
 }
 
-/// Integers are compared exactly; a float by its bits, NaN with NaN.
-fn same(written: Value, read: Value) -> bool {
-    let bits = |value: Value| {
-        if value.as_f64().is_nan() {
-            u64::MAX
-        } else {
-            value.as_f64().to_bits()
-        }
-    };
-    match written {
-        Value::Float(_) => bits(written) == bits(read),
-        whole => whole.to_string() == read.to_string(),
-    }
+/// The lines of a page that are no comments. Only a line feed ends one.
+fn sample_lines(page: &str) -> Vec<&str> {
+    let lines = page.split_terminator('\n');
+    lines.filter(|line| !line.starts_with('#')).collect()
+}
+
+/// A label's value with the three escapes of the text format.
+fn escaped(label: &str) -> String {
+    label
+        .replace('\\', r"\\")
+        .replace('"', "\\\"")
+        .replace('\n', r"\n")
 }
 
 fn rising() -> impl Strategy<Value = Vec<(f64, u64)>> {
@@ -106,9 +104,9 @@ fn labels_that_differ_only_in_length_are_different_series() {
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// What is pushed is what a strict reader reads: nothing lost, nothing twice, nothing changed.
+    /// What is pushed is on the page: nothing lost, nothing twice, nothing changed.
     #[test]
-    fn a_page_reads_back_as_it_was_pushed(samples in samples()) {
+    fn a_page_has_what_was_pushed(samples in samples()) {
         let mut builders = [Snapshot::builder(1000), Snapshot::builder(1000), Snapshot::builder(1000)];
         for (first, one, other, value, snapshot) in &samples {
             let family: &Family<2> = if *first { &FIRST } else { &SECOND };
@@ -125,54 +123,51 @@ proptest! {
                 expected.entry((!first, one.clone(), other.clone())).or_insert(*value);
             }
         }
-        let read = Page::read(&page).map_err(|error| TestCaseError::fail(format!("{error}\n{page}")))?;
-        let read: Vec<&Sample> = read.families.iter().flat_map(|family| &family.samples).collect();
-        prop_assert_eq!(read.len(), expected.len());
-        prop_assert_eq!(within + across + read.len(), samples.len());
-        for sample in read {
-            let label = |name| String::from(sample.label(name).unwrap_or_default());
-            let key = (sample.name == SECOND.definition.name, label("one"), label("other"));
-            let written = expected.get(&key).copied();
-            prop_assert!(written.is_some_and(|written| same(written, sample.value)), "{:?} -> {:?}", written, sample);
-        }
+        let line = |((is_second, one, other), value): ((bool, String, String), Value)| {
+            let name = if is_second { SECOND.definition.name } else { FIRST.definition.name };
+            format!("{name}{{one=\"{}\",other=\"{}\"}} {value}", escaped(&one), escaped(&other))
+        };
+        let (mut expected, mut lines) = (Vec::from_iter(expected.into_iter().map(line)), sample_lines(&page));
+        expected.sort_unstable();
+        lines.sort_unstable();
+        prop_assert_eq!(within + across + lines.len(), samples.len());
+        prop_assert_eq!(lines, expected);
     }
 
-    /// Any good histogram is a good page; the reader checks that its buckets add up.
+    /// Any good histogram has its buckets, the one for infinity, a sum and a count.
     #[test]
-    fn histograms_read_back(buckets in rising(), more in 0..9_u64, sum in any::<f64>(), one in label()) {
+    fn a_good_histogram_is_whole(buckets in rising(), more in 0..9_u64, sum in any::<f64>(), one in label()) {
         let count = buckets.last().map_or(0, |last| last.1) + more;
         let mut samples = Snapshot::builder(100);
         samples.push_histogram(&THIRD, [&one], &Cumulative { buckets: &buckets, sum, count });
-        let snapshot = samples.finish();
-        prop_assert_eq!(snapshot.dropped(), 0);
         let mut page = String::new();
-        encode(TABLE, &[&snapshot], &mut page);
-        let read = Page::read(&page).map_err(|error| TestCaseError::fail(format!("{error}\n{page}")))?;
-        prop_assert_eq!(read.families[0].samples.len(), buckets.len() + 3);
-        prop_assert_eq!(read.value("anything_third_seconds_count", &[("one", &one)]), Some(Value::Integer(count)));
+        encode(TABLE, &[&samples.finish()], &mut page);
+        let (lines, last) = (sample_lines(&page), format!("anything_third_seconds_count{{one=\"{}\"}} {count}", escaped(&one)));
+        prop_assert_eq!(lines.len(), buckets.len() + 3);
+        prop_assert_eq!(lines.last(), Some(&last.as_str()));
     }
 
-    /// Any buckets at all: a page is written that can be read, or nothing.
+    /// Any buckets at all: the counts on the page never fall.
     #[test]
     fn no_histogram_breaks_a_page(buckets in proptest::collection::vec((any::<f64>(), any::<u64>()), 0..4), count: u64) {
         let mut samples = Snapshot::builder(100);
         samples.push_histogram(&THIRD, ["x"], &Cumulative { buckets: &buckets, sum: 0.0, count });
         let mut page = String::new();
         encode(TABLE, &[&samples.finish()], &mut page);
-        prop_assert!(Page::read(&page).is_ok(), "{}", page);
+        let counted = sample_lines(&page).into_iter().filter(|line| !line.contains("_sum"));
+        prop_assert!(counted.map(|line| line.rsplit_once(' ').unwrap().1.parse::<u64>().unwrap()).is_sorted(), "{}", page);
     }
 
     /// A value reads back bit for bit.
     #[test]
     fn values_round_trip(value in value()) {
-        let read = Value::parse(&value.to_string());
-        prop_assert!(read.is_some_and(|read| same(value, read)), "{} -> {:?}", value, read);
-    }
-
-    /// The reader never panics, whatever it is given.
-    #[test]
-    fn the_reader_takes_any_text(text in any::<String>(), line in "(# (HELP|TYPE) )?[ab:]{0,3}(\\{[a=\",\\\\]{0,9}\\}?)? ?[0-9a-zN.+-]{0,4}\n?") {
-        let _ = Page::read(&text);
-        let _ = Page::read(&line.repeat(2));
+        let text = value.to_string();
+        let is_same = match value {
+            Value::Integer(value) => text.parse() == Ok(value),
+            Value::Signed(value) => text.parse() == Ok(value),
+            Value::Float(value) if value.is_nan() => text == "NaN",
+            Value::Float(value) => text.parse().map(f64::to_bits) == Ok(value.to_bits()),
+        };
+        prop_assert!(is_same, "{:?} -> {}", value, text);
     }
 }

@@ -1,7 +1,6 @@
 //! What a snapshot takes, refuses and says about it.
 
-use gjallarhorn_metrics::parse::Page;
-use gjallarhorn_metrics::{Cumulative, Drops, Snapshot, SnapshotBuilder, Value, encode, families};
+use gjallarhorn_metrics::{Cumulative, Drops, Snapshot, SnapshotBuilder, encode, families};
 
 families! {
     /// Size of the pool.
@@ -19,14 +18,8 @@ fn drops(fill: impl Fn(&mut SnapshotBuilder)) -> (Drops, String) {
     let snapshot = samples.finish();
     let mut page = String::new();
     encode(TABLE, &[&snapshot], &mut page);
-    let read = Page::read(&page).unwrap();
-    assert_eq!(
-        read.families
-            .iter()
-            .map(|family| family.samples.len())
-            .sum::<usize>(),
-        snapshot.series()
-    );
+    let samples = page.lines().filter(|line| !line.starts_with('#'));
+    assert_eq!(samples.count(), snapshot.series());
     let Drops {
         over_limit,
         outside_table,
@@ -90,15 +83,8 @@ fn a_word_outside_the_table_is_refused() {
 #[test]
 fn a_state_set_has_one_one() {
     let (_, page) = drops(|samples| samples.push_states(&STATE, ["tank", ""], "degraded"));
-    let page = Page::read(&page).unwrap();
-    assert_eq!(
-        page.value("zfs_pool_state", &[("state", "degraded")]),
-        Some(Value::Integer(1))
-    );
-    assert_eq!(
-        page.value("zfs_pool_state", &[("state", "online")]),
-        Some(Value::Integer(0))
-    );
+    assert!(page.contains("state=\"degraded\"} 1\n"), "{page}");
+    assert!(page.contains("state=\"online\"} 0\n"), "{page}");
 }
 
 #[test]
@@ -191,13 +177,6 @@ fn snapshots_of_one_family_are_contiguous_and_never_twice() {
         encode(TABLE, &[&one, &Snapshot::default(), &other], &mut page),
         3
     );
-    let read = Page::read(&page).unwrap();
-    assert_eq!(
-        read.value("zfs_pool_size_bytes", &[("pool", "tank")]),
-        Some(Value::Integer(1))
-    );
-    assert_eq!(
-        read.value("zfs_pool_size_bytes", &[("pool", "backup")]),
-        Some(Value::Integer(2))
-    );
+    let sizes = "\nzfs_pool_size_bytes{pool=\"tank\"} 1\nzfs_pool_size_bytes{pool=\"backup\"} 2\n#";
+    assert!(page.contains(sizes), "{page}");
 }

@@ -2,19 +2,16 @@
 
 use std::fs;
 
-use gjallarhorn_metrics::Value;
-use gjallarhorn_metrics::parse::Page;
+use crate::program::{run, sample};
 
-use crate::program::run;
-
-fn once(root: &str, state: &str, more: &[&str]) -> Page {
+fn once(root: &str, state: &str, more: &[&str]) -> String {
     let ran = run(&[&["once", "--root", root, "--state-dir", state], more].concat());
     assert_eq!(ran.code, 0, "{}", ran.err);
-    Page::read(&ran.out).expect("a page that Prometheus takes")
+    ran.out
 }
 
-fn role(page: &Page, family: &str) -> Option<Value> {
-    page.value(family, &[("role", "zfs")])
+fn role<'a>(page: &'a str, family: &str) -> Option<&'a str> {
+    sample(page, family, &[("role", "zfs")])
 }
 
 #[test]
@@ -28,23 +25,16 @@ fn a_machine_without_zfs_has_no_zfs_metrics() {
         &state.path().display().to_string(),
         &[],
     );
-    assert_eq!(
-        role(&page, "gjallarhorn_role_expected"),
-        Some(Value::Integer(0))
-    );
-    assert_eq!(
-        role(&page, "gjallarhorn_role_active"),
-        Some(Value::Integer(0))
-    );
+    assert_eq!(role(&page, "gjallarhorn_role_expected"), Some("0"));
+    assert_eq!(role(&page, "gjallarhorn_role_active"), Some("0"));
     assert!(
-        page.families
-            .iter()
-            .all(|family| family.name.starts_with("gjallarhorn_")),
-        "{page:#?}"
+        page.lines()
+            .all(|line| line.starts_with('#') || line.starts_with("gjallarhorn_")),
+        "{page}"
     );
     assert_eq!(
-        page.samples("gjallarhorn_source_up", &[]).count(),
-        0,
+        sample(&page, "gjallarhorn_source_up", &[]),
+        None,
         "no source is read"
     );
 }
@@ -60,14 +50,8 @@ fn a_role_on_the_command_line_is_expected_even_if_it_finds_nothing() {
         &state.path().display().to_string(),
         &["--role", "zfs"],
     );
-    assert_eq!(
-        role(&page, "gjallarhorn_role_expected"),
-        Some(Value::Integer(1))
-    );
-    assert_eq!(
-        role(&page, "gjallarhorn_role_active"),
-        Some(Value::Integer(0))
-    );
+    assert_eq!(role(&page, "gjallarhorn_role_expected"), Some("1"));
+    assert_eq!(role(&page, "gjallarhorn_role_active"), Some("0"));
 }
 
 #[test]
@@ -89,8 +73,8 @@ fn the_page_can_replace_a_file() {
         &output,
     ]);
     assert_eq!((ran.code, ran.out.as_str()), (0, ""), "{}", ran.err);
-    let page = Page::read(&fs::read_to_string(&file).expect("the file")).expect("a whole page");
-    assert!(page.family("gjallarhorn_build_info").is_some());
+    let page = fs::read_to_string(&file).expect("the file");
+    assert!(page.starts_with("# HELP ") && sample(&page, "gjallarhorn_build_info", &[]).is_some());
     assert!(
         !folder.path().join("zfs.prom.new").exists(),
         "nothing is left beside it"

@@ -21,6 +21,15 @@ pub(crate) struct Ran {
     pub(crate) err: String,
 }
 
+/// The value of the first sample of a family on a page that has these labels.
+pub(crate) fn sample<'a>(page: &'a str, family: &str, labels: &[(&str, &str)]) -> Option<&'a str> {
+    let is_wanted = |line: &&str| {
+        let has = |(name, value): &(&str, &str)| line.contains(&format!("{name}=\"{value}\""));
+        line.split(['{', ' ']).next() == Some(family) && labels.iter().all(has)
+    };
+    page.lines().find(is_wanted)?.rsplit(' ').next()
+}
+
 /// Runs the program in a folder.
 pub(crate) fn run_in<S: AsRef<OsStr>>(folder: &Path, arguments: &[S]) -> Ran {
     let state = tempfile::tempdir().expect("a folder");

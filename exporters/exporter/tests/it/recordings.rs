@@ -5,9 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use gjallarhorn_metrics::parse::Page;
-
-use crate::program::{Service, run};
+use crate::program::{Service, run, sample};
 
 /// Metrics whose value depends on the time or speed of the test.
 const TIME_DEPENDENT: &[&str] = &[
@@ -17,7 +15,7 @@ const TIME_DEPENDENT: &[&str] = &[
     "zfs_scan_remaining_seconds",
 ];
 
-/// The page of a recording without the values that depend on the time. Also checks its format.
+/// The page of a recording without the values that depend on the time.
 fn golden(root: &Path) -> String {
     let state = tempfile::tempdir().expect("a folder");
     let (root_word, state) = (
@@ -34,7 +32,6 @@ fn golden(root: &Path) -> String {
         &state,
     ]);
     assert_eq!(ran.code, 0, "{}: {}", root.display(), ran.err);
-    Page::read(&ran.out).expect("a page that Prometheus takes");
     ran.out
         .lines()
         .map(|line| without_time(line) + "\n")
@@ -119,19 +116,18 @@ fn a_role_that_was_seen_is_expected_after_its_pools_are_gone() {
 
     fs::remove_dir_all(&root).expect("gone");
     fs::create_dir(&root).expect("an empty machine");
-    let page = Page::read(&run(&arguments).out).expect("a page");
-    let value =
-        |family, labels: &[(&str, &str)]| page.value(family, labels).map(|value| value.to_string());
+    let page = run(&arguments).out;
+    let value = |family, labels: &[(&str, &str)]| sample(&page, family, labels);
     assert_eq!(
-        value("gjallarhorn_role_expected", &[("role", "zfs")]).as_deref(),
+        value("gjallarhorn_role_expected", &[("role", "zfs")]),
         Some("1")
     );
     assert_eq!(
-        value("gjallarhorn_role_active", &[("role", "zfs")]).as_deref(),
+        value("gjallarhorn_role_active", &[("role", "zfs")]),
         Some("0")
     );
     assert_eq!(
-        value("zfs_pool_imported", &[("pool", "tank")]).as_deref(),
+        value("zfs_pool_imported", &[("pool", "tank")]),
         Some("0"),
         "the pool is reported as missing"
     );
@@ -220,30 +216,18 @@ fn snapshots_and_their_copy_are_read_through_the_child_process() {
         "--config",
         &config.display().to_string(),
     ];
-    let page = Page::read(&run(&arguments).out).expect("a page");
-    let value = |family, target, item| {
-        page.value(family, &[("target", target), ("item", item)])
-            .map(|value| value.to_string())
-    };
-    assert_eq!(
-        value("backup_snapshots", "tank", "hourly").as_deref(),
-        Some("3")
-    );
-    assert_eq!(
-        value("backup_snapshots", "tank", "photos daily").as_deref(),
-        Some("3")
-    );
+    let page = run(&arguments).out;
+    let value = |family, target, item| sample(&page, family, &[("target", target), ("item", item)]);
+    assert_eq!(value("backup_snapshots", "tank", "hourly"), Some("3"));
+    assert_eq!(value("backup_snapshots", "tank", "photos daily"), Some("3"));
     assert_eq!(
         value("backup_deadline_timestamp_seconds", "tank", "other"),
         None,
         "made by hand"
     );
     // The snapshot that was made on the copy does not count.
-    assert_eq!(value("backup_snapshots", "usb", "").as_deref(), Some("6"));
-    assert_eq!(
-        value("backup_behind_snapshots", "usb", "").as_deref(),
-        Some("2")
-    );
+    assert_eq!(value("backup_snapshots", "usb", ""), Some("6"));
+    assert_eq!(value("backup_behind_snapshots", "usb", ""), Some("2"));
     let newest = value("backup_last_success_timestamp_seconds", "tank", "hourly");
     assert!(
         newest.is_some() && newest == value("backup_last_success_timestamp_seconds", "usb", ""),

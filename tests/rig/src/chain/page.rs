@@ -1,5 +1,4 @@
-//! A metrics page, read as far as a test wants to look; our own strict reader is in
-//! `common/metrics`.
+//! A metrics page, read as far as a test wants to look.
 
 use anyhow::{Context, Result};
 
