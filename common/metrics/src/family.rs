@@ -51,7 +51,7 @@ pub enum Unit {
 
 impl Unit {
     /// Every unit that can be part of a name.
-    pub const NAMED: [Unit; 8] = [
+    pub(crate) const NAMED: [Unit; 8] = [
         Unit::Bytes,
         Unit::Seconds,
         Unit::Ratio,
@@ -91,7 +91,7 @@ pub enum Allowed {
 impl Allowed {
     /// Whether a label may have this value.
     #[must_use]
-    pub fn allows(self, value: &str) -> bool {
+    pub(crate) fn allows(self, value: &str) -> bool {
         match self {
             Allowed::Any => true,
             Allowed::OneOf(words) => words.contains(&value),

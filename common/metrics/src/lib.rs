@@ -1,6 +1,6 @@
 //! Typed metric families, snapshots and the text exposition format.
 //!
-//! Start at [`family`]: a role declares the table of its metrics with [`families!`], with name,
+//! A role declares the table of its metrics with [`families!`], with name,
 //! help, type, unit and labels. It fills a [`Snapshot`] with samples; a wrong number of labels does
 //! not compile. [`encode()`] writes snapshots as a page for Prometheus. [`lint`] checks a table
 //! against the naming conventions.
@@ -8,11 +8,11 @@
 //! This crate uses no files, clocks, sockets or environment variables.
 
 pub mod encode;
-pub mod family;
-pub mod histogram;
+mod family;
+mod histogram;
 pub mod lint;
-pub mod snapshot;
-pub mod value;
+mod snapshot;
+mod value;
 
 pub use encode::encode;
 pub use family::{Allowed, Definition, Family, HistogramFamily, Kind, Label, Unit};

@@ -74,7 +74,7 @@ impl Snapshot {
 
     /// The formatted lines of a family; empty if it has no samples.
     #[must_use]
-    pub fn lines(&self, definition: &Definition) -> &str {
+    pub(crate) fn lines(&self, definition: &Definition) -> &str {
         let found = self
             .families
             .iter()

@@ -16,7 +16,6 @@ use crate::{disk, system};
 
 /// A change that failed.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Failed {
     /// Why, and what has become of the files.
     pub error: anyhow::Error,
