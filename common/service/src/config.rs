@@ -5,14 +5,13 @@
 //! the file, the line, the key and the nearest valid key. Values are typed: [`Span`] for times,
 //! [`Size`] for bytes, [`BaseUrl`] for servers, [`crate::secret::SecretFile`] for secrets.
 //!
-//! `tree` reads the text, `reader` gives its values to the structs, `mistake` and `syntax` have the
-//! words for what is wrong.
+//! `tree` reads the text, `reader` gives its values to the structs, and `mistake` has the words
+//! for what is wrong.
 
 mod amounts;
 mod mistake;
 mod reader;
 mod schema;
-mod syntax;
 mod tree;
 mod units;
 mod url;
@@ -36,6 +35,10 @@ pub use url::BaseUrl;
 
 /// The largest configuration file.
 const LIMIT_BYTES: usize = 1024 * 1024;
+
+/// The usual cures for a text that is not YAML.
+const HINT: &str = "In this line and above it, check for tabs, a missing space after a colon, and \
+                    missing quotes around a value that begins with `*`, `@`, `%` or `!`";
 
 /// Why a configuration was refused. `Display` is a complete sentence for the user.
 #[derive(Debug, thiserror::Error)]
@@ -103,20 +106,24 @@ pub fn load_with_text<T: DeserializeOwned>(path: &Path) -> Result<(T, String), C
 pub fn parse<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, ConfigError> {
     let text = text.trim_start_matches('\u{feff}');
     let text = if is_empty(text) { "{}" } else { text };
-    let wrong = |(line, message)| ConfigError::Wrong {
+    let wrong = |line, message| ConfigError::Wrong {
         file: file.to_owned(),
         line,
         message,
     };
-    let mut root = tree::read(text).map_err(|error| wrong(syntax::explain(text, &error)))?;
+
+    let mut root = tree::read(text).map_err(|error| {
+        // The library's words rarely name the cause, and may repeat a secret from the file.
+        let (line, column) = tree::place(text, &error);
+        wrong(
+            line,
+            format!("YAML cannot be read at column {column}. {HINT}"),
+        )
+    })?;
+
     reader::read(&root).map_err(|mistake| {
-        let own = || {
-            (
-                tree::line(text, &mut root, mistake.node()),
-                mistake.to_string(),
-            )
-        };
-        wrong(syntax::copied_from_a_page(text).unwrap_or_else(own))
+        let line = tree::line(text, &mut root, mistake.node());
+        wrong(line, mistake.to_string())
     })
 }
 

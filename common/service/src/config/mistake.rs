@@ -67,7 +67,7 @@ impl Mistake {
 }
 
 /// Whether this is a URL with more than a host and a port.
-pub(super) fn may_be_secret(word: &str) -> bool {
+fn may_be_secret(word: &str) -> bool {
     word.split_once("://")
         .is_some_and(|(_, rest)| rest.trim_end_matches('/').contains(['@', '/', '?']))
 }

@@ -206,35 +206,14 @@ fn what_could_be_misread_gets_its_cause() {
             "write `listen: [a, b]` or `listen: [\"a, b\"]`",
         ),
         ("listen:\n  -a\n  -b", 2, "needs a space after its `-`"),
-        (
-            "level: info\nlisten: */30 * * * *",
-            2,
-            "write `listen: '*/30 * * * *'`",
-        ),
-        (
-            "listen: [*.sql, b] # dumps",
-            1,
-            "write `listen: ['*.sql', 'b']`",
-        ),
-        ("listen:\n  - !important", 2, "write `- '!important'`"),
         ("listen: [“a”]", 1, "typographic quotes"),
         ("zfs:\n  interval:5s", 2, "as in `interval: …`"),
-        (
-            "zfs:\n  interval:5s\n  stale_after: 1m",
-            2,
-            "write `interval: 5s`",
-        ),
         (
             "zfs:\n  stale_after: 1m\n  stale-after: 2m",
             3,
             "key given twice: `stale_after`",
         ),
         ("zfs:\n  answer: 1M", 2, "write `answer: 1MiB` or `1MB`"),
-        ("level: info\n---\nzfs: {}", 2, "second document"),
-        ("---\nlevel: info\n...\nzfs: {}", 3, "`...` ends"),
-        ("# zfs:\n  interval: 5s\nlevel: info", 2, "no key is above"),
-        ("---\n  interval: 5s\nlevel: info", 2, "no key is above"),
-        ("# mine\n{}\nlevel: info", 2, "no key can follow"),
     ] {
         let message = refused(text);
         assert!(
@@ -253,6 +232,9 @@ fn no_message_repeats_a_url_that_may_be_a_secret() {
         "listen: *URL",
         "zfs: {interval: URL}",
         "URL: 1",
+        "level: !!int URL",
+        "URL: !tag 1",
+        "level: 'URL",
     ] {
         let message = refused(&text.replace("URL", "https://example.org/hook/planted"));
         assert!(!message.contains("planted"), "{message}");
@@ -276,34 +258,20 @@ fn the_schema_has_every_key_and_its_other_forms() {
 }
 
 #[test]
-fn a_tab_in_the_indentation_is_reported() {
-    for text in [
-        "zfs:\n\tinterval: 5s\n",
-        "level: info\n\tzfs: {}\n",
-        "zfs: {}\n \tlevel: info\n",
+fn what_is_not_yaml_gets_its_place_and_the_hint() {
+    for (text, line, column) in [
+        ("zfs:\n\tinterval: 5s\n", 2, 1),
+        ("level: info\nlisten: */30 * * * *", 2, 10),
+        ("listen:\n  - !important", 2, 5),
+        ("zfs:\n  interval:5s\n  stale_after: 1m", 3, 14),
+        ("```yaml\nlevel: info\n```\n", 1, 1),
+        ("level: info\n---\nzfs: {}", 3, 1),
+        ("# zfs:\n  interval: 5s\nlevel: info", 3, 1),
+        ("# mine\n{}\nlevel: info", 3, 1),
     ] {
-        assert_eq!(
-            refused(text),
-            "c.yaml:2: YAML does not allow tabs for indentation, use spaces",
-            "{text:?}"
-        );
+        let wanted = format!("c.yaml:{line}: YAML cannot be read at column {column}. {HINT}");
+        assert_eq!(refused(text), wanted, "{text:?}");
     }
-    assert!(
-        refused("level: @info\n").ends_with("write `level: '@info'`"),
-        "there is no tab to report"
-    );
-}
-
-#[test]
-fn what_a_web_page_added_is_reported() {
-    let space = "c.yaml:2: this line has a non-breaking space, replace it by a normal one";
-    assert_eq!(refused("zfs:\n  interval:\u{a0}5s\nlevel: info\n"), space);
-    let fence = "c.yaml:1: ``` belongs to the page from which this was copied, remove the line";
-    assert_eq!(refused("```yaml\nlevel: info\n```\n"), fence);
-    assert!(
-        parse::<Config>("c.yaml", "# 5\u{a0}s\nlevel: info\n").is_ok(),
-        "comments may have any character"
-    );
 }
 
 #[test]

@@ -7,7 +7,7 @@
 use std::cell::Cell;
 use std::fmt;
 
-use serde::de::{self, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess, Visitor};
+use serde::de::{self, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 use yaml_serde::Error;
 
 /// The most keys and values. Aliases can make many of a short text.
@@ -77,6 +77,17 @@ pub(super) fn read(text: &str) -> Result<Node, Error> {
     }
     .deserialize(yaml_serde::Deserializer::from_str(text))?;
     Ok(root)
+}
+
+/// The line and the column of an error of [`read`], from 1.
+pub(super) fn place(text: &str, error: &Error) -> (usize, usize) {
+    // The error about a second document has no place.
+    let second_document = || {
+        let second = yaml_serde::Deserializer::from_str(text).nth(1)?;
+        second.deserialize_any(Nothing).err()?.location()
+    };
+    let place = error.location().or_else(second_document);
+    place.map_or((1, 1), |place| (place.line(), place.column()))
 }
 
 /// The line of a node, from 1.
@@ -151,12 +162,6 @@ impl<'de> Visitor<'de> for Shape<'_> {
         std::iter::from_fn(|| keys.next_entry_seed(self, self).transpose())
             .collect::<Result<_, _>>()
             .map(Value::Map)
-    }
-
-    fn visit_enum<A: EnumAccess<'de>>(self, _: A) -> Result<Value, A::Error> {
-        Err(de::Error::custom(
-            "YAML takes a value that begins with `!` for a tag, and there are none here",
-        ))
     }
 }
 
