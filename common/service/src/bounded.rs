@@ -80,13 +80,30 @@ fn open(path: &Path) -> Result<File, Failure> {
         .map_err(|errno| Failure::io("read", path, errno.into()))
 }
 
-/// Reads a whole text file of at most `limit` bytes.
+/// Reads a whole text file of at most `limit` bytes, [`without_mark`].
 ///
 /// # Errors
 /// As [`read`]; `malformed` if it is not UTF-8.
 pub fn read_text(path: &Path, limit: usize) -> Result<String, Failure> {
+    let mut text = read_text_to_edit(path, limit)?;
+    text.drain(..text.len() - without_mark(&text).len());
+    Ok(text)
+}
+
+/// Like [`read_text`], with every byte: for `setup`, which writes a person's file back as it was.
+///
+/// # Errors
+/// As [`read_text`].
+pub fn read_text_to_edit(path: &Path, limit: usize) -> Result<String, Failure> {
     let bytes = read(path, limit)?;
     String::from_utf8(bytes).map_err(|error| Failure::malformed(path).because(error.utf8_error()))
+}
+
+/// A text without the byte order mark that editors on Windows write at its start. Only a text that
+/// is not from [`read_text`] needs this.
+#[must_use]
+pub fn without_mark(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}')
 }
 
 /// The names of the entries in a folder, sorted; at most `limit`.
@@ -142,6 +159,15 @@ mod tests {
                 .unwrap()
                 .is_empty()
         );
+    }
+
+    #[test]
+    fn a_byte_order_mark_stays_only_in_a_text_to_edit() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("name");
+        fs::write(&path, "\u{feff}a\r\n").unwrap();
+        assert_eq!(read_text(&path, 9).unwrap(), "a\r\n");
+        assert_eq!(read_text_to_edit(&path, 9).unwrap(), "\u{feff}a\r\n");
     }
 
     #[test]

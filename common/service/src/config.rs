@@ -93,7 +93,7 @@ pub fn load_with_text<T: DeserializeOwned>(path: &Path) -> Result<(T, String), C
     let config = parse(&path.display().to_string(), &text)?;
     let mut bare = String::new();
     // A file with only comments has no tree.
-    if let Ok(root) = tree::read(text.trim_start_matches('\u{feff}')) {
+    if let Ok(root) = tree::read(&text) {
         root.write(0, &mut bare);
     }
     Ok((config, bare))
@@ -104,7 +104,7 @@ pub fn load_with_text<T: DeserializeOwned>(path: &Path) -> Result<(T, String), C
 /// # Errors
 /// [`ConfigError::Wrong`].
 pub fn parse<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, ConfigError> {
-    let text = text.trim_start_matches('\u{feff}');
+    let text = bounded::without_mark(text);
     let text = if is_empty(text) { "{}" } else { text };
     let wrong = |line, message| ConfigError::Wrong {
         file: file.to_owned(),

@@ -173,8 +173,8 @@ impl SecretFile {
         } else {
             bounded::read_text(Path::new(&self.path(environment)?), LIMIT_BYTES)?
         };
-        // Some editors write a byte order mark at the start.
-        Ok(Secret::new(text.trim_start_matches('\u{feff}').trim()))
+        // A variable may be made from a file, as Kubernetes does with a Secret.
+        Ok(Secret::new(bounded::without_mark(&text).trim()))
     }
 
     fn path(&self, environment: Environment<'_>) -> Result<String, Failure> {

@@ -44,7 +44,7 @@ pub fn read(path: &Path) -> Result<Option<String>> {
         .try_exists()
         .with_context(|| format!("read {}", path.display()))?;
     Ok(if exists {
-        Some(bounded::read_text(path, LIMIT_BYTES)?)
+        Some(bounded::read_text_to_edit(path, LIMIT_BYTES)?)
     } else {
         None
     })

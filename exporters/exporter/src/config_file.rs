@@ -79,8 +79,7 @@ impl Content {
     }
 
     fn text(&self) -> &str {
-        let text = self.text.as_deref().unwrap_or_default();
-        text.trim_start_matches('\u{feff}')
+        self.text.as_deref().unwrap_or_default()
     }
 
     /// Whether `text` is the start of this text, and ends within one of its lines.

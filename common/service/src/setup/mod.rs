@@ -127,7 +127,7 @@ impl Setup<'_> {
 /// # Errors
 /// It cannot be read, or is larger than 1 MiB.
 pub fn current(path: &Path) -> Result<Option<String>, Failure> {
-    match bounded::read_text(path, LIMIT_BYTES) {
+    match bounded::read_text_to_edit(path, LIMIT_BYTES) {
         Ok(text) => Ok(Some(text)),
         Err(failure) if failure.is_absent() => Ok(None),
         Err(failure) => Err(failure),

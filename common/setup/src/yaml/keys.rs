@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use gjallarhorn_service::bounded::without_mark;
 use gjallarhorn_service::setup::{BEGIN, END};
 use yaml_serde::{Mapping, Value};
 
@@ -11,7 +12,7 @@ use super::{choose, tree};
 
 /// The lines of a top-level key and its value; `None` if it has no lines of its own.
 pub fn section(text: &str, name: &str) -> Option<Range<usize>> {
-    let body = text.trim_start_matches('\u{feff}');
+    let body = without_mark(text);
     let root = Node::read(body).filter(|root| root.shape == Shape::Mapping && !root.is_flow)?;
     let key = root.child(name)?.0.start;
     let next = root

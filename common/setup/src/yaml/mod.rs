@@ -12,6 +12,7 @@ mod splice;
 mod tests;
 
 use anyhow::{Context, Result};
+use gjallarhorn_service::bounded::without_mark;
 use serde::{Deserialize, Serialize};
 use yaml_serde::Value;
 
@@ -176,7 +177,7 @@ impl Edit {
 /// # Errors
 /// It is no YAML.
 pub fn tree(text: &str) -> Result<Value> {
-    let mut tree: Value = yaml_serde::from_str(text.trim_start_matches('\u{feff}'))?;
+    let mut tree: Value = yaml_serde::from_str(without_mark(text))?;
     for _ in 0..MERGES {
         tree.apply_merge()?;
     }
@@ -227,7 +228,7 @@ fn list<'a>(mut node: &'a mut Value, path: &[String]) -> Option<&'a mut Vec<Valu
 /// The first proposal with the wanted content. A byte order mark stays, and so does the lack of a
 /// last line break.
 fn choose(text: &str, wanted: Value, proposals: impl Fn(&str) -> Vec<String>) -> Option<String> {
-    let body = text.trim_start_matches('\u{feff}');
+    let body = without_mark(text);
     let mark = &text[..text.len() - body.len()];
     let lacking = if body.is_empty() || body.ends_with('\n') {
         ""

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use gjallarhorn_host::root::Root;
-use gjallarhorn_service::{Failure, FailureKind};
+use gjallarhorn_service::{Failure, FailureKind, bounded};
 
 use super::covers::{self, Original};
 use crate::parse::backup_program::{self, Repository, option};
@@ -79,7 +79,7 @@ pub(super) fn text_of(root: &Root, path: &str, limit: usize) -> Result<String, F
             if bytes.contains(&0) {
                 Err(failure)
             } else {
-                Ok(String::from_utf8_lossy(&bytes).into_owned())
+                Ok(bounded::without_mark(&String::from_utf8_lossy(&bytes)).to_owned())
             }
         }
         text => text,

@@ -17,7 +17,6 @@ pub enum Line<'t> {
 /// The lines that count. In the files of the system a user stands before the command: `has_user`.
 pub fn lines(text: &str, has_user: bool) -> impl Iterator<Item = Line<'_>> {
     let lines = text
-        .trim_start_matches('\u{feff}')
         .lines()
         .map(str::trim)
         .filter(|line| !line.starts_with('#'));
@@ -27,7 +26,7 @@ pub fn lines(text: &str, has_user: bool) -> impl Iterator<Item = Line<'_>> {
 /// The user in a line of the system that starts a command.
 #[must_use]
 pub fn user(line: &str) -> Option<&str> {
-    let line = line.trim_start_matches('\u{feff}').trim_start();
+    let line = line.trim_start();
     line.split_whitespace()
         .nth(if line.starts_with('@') { 1 } else { 5 })
 }

@@ -66,7 +66,7 @@ impl Words {
 
 impl<'r> Reader<'r> {
     pub(super) fn new(text: &'r str, variables: &'r mut Variables, each: Each<'r>) -> Reader<'r> {
-        let letters = text.trim_start_matches('\u{feff}').chars().peekable();
+        let letters = text.chars().peekable();
         Reader {
             letters,
             variables,

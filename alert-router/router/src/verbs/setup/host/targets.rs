@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_service::bounded::without_mark;
 use gjallarhorn_setup::disk;
 use gjallarhorn_setup::yaml::{self, quoted};
 use serde::Deserialize;
@@ -80,7 +81,7 @@ impl List {
     fn read(folder: &Path, name: &str, job: &'static str, about: &'static str) -> Result<List> {
         let path = folder.join(name);
         let text = disk::read(&path)?.unwrap_or_default();
-        let groups: Option<Vec<Group>> = yaml_serde::from_str(text.trim_start_matches('\u{feff}'))
+        let groups: Option<Vec<Group>> = yaml_serde::from_str(without_mark(&text))
             .with_context(|| path.display().to_string())?;
         Ok(List {
             job,
