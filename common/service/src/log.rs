@@ -2,8 +2,7 @@
 //!
 //! Writing a line can block: standard error may be a pipe to journald, whose disk may be the one
 //! that hangs. Therefore a thread of its own writes the lines from a bounded queue. When the queue
-//! is full, lines are dropped and the next line says how many. Spans of `tracing` are not
-//! supported.
+//! is full, lines are dropped and the next line says how many.
 
 use std::io::Write;
 use std::str::FromStr;
@@ -14,9 +13,7 @@ use std::thread;
 use std::time::Duration;
 
 pub use tracing::Level;
-use tracing::{Event, Metadata, Subscriber, span};
-
-use crate::clock::Timestamp;
+use tracing::dispatcher;
 
 mod line;
 
@@ -44,10 +41,11 @@ impl FromStr for Format {
     }
 }
 
-/// Logs every event of `level` and above to standard error. Only the first call in a process has an
-/// effect.
+/// Logs every event of our own crates of `level` and above to standard error. Only the first call
+/// in a process has an effect.
 pub fn init(level: Level, format: Format) {
-    let _ = tracing::subscriber::set_global_default(Lines { level, format });
+    let push = move |line| QUEUE.get_or_init(|| Queue::start(format)).push(line);
+    let _ = dispatcher::set_global_default(line::subscriber(level, format, push));
 }
 
 /// Waits until every line so far is written, at most `timeout`. Call it before the program ends.
@@ -55,36 +53,6 @@ pub fn flush(timeout: Duration) {
     if let Some(queue) = QUEUE.get() {
         queue.flush(timeout);
     }
-}
-
-struct Lines {
-    level: Level,
-    format: Format,
-}
-
-impl Subscriber for Lines {
-    fn enabled(&self, metadata: &Metadata<'_>) -> bool {
-        metadata.is_event() && *metadata.level() <= self.level
-    }
-
-    fn max_level_hint(&self) -> Option<tracing::level_filters::LevelFilter> {
-        Some(self.level.into())
-    }
-
-    fn event(&self, event: &Event<'_>) {
-        QUEUE
-            .get_or_init(|| Queue::start(self.format))
-            .push(line::render(self.format, Timestamp::now(), event));
-    }
-
-    fn new_span(&self, _: &span::Attributes<'_>) -> span::Id {
-        span::Id::from_u64(1)
-    }
-
-    fn record(&self, _: &span::Id, _: &span::Record<'_>) {}
-    fn record_follows_from(&self, _: &span::Id, _: &span::Id) {}
-    fn enter(&self, _: &span::Id) {}
-    fn exit(&self, _: &span::Id) {}
 }
 
 /// The length of the queue. Further lines are dropped and counted.
@@ -107,7 +75,8 @@ impl Queue {
         let dropped = Arc::new(AtomicU64::new(0));
         let lost = Arc::clone(&dropped);
         let thread = thread::Builder::new().name("log".into());
-        let _ = thread.spawn(move || write_all(&waiting, &lost, format, &mut std::io::stderr()));
+        let print = |line: String| drop(std::io::stderr().write_all(line.as_bytes()));
+        let _ = thread.spawn(move || write_all(&waiting, &lost, format, print));
         Queue { entries, dropped }
     }
 
@@ -141,15 +110,27 @@ impl Queue {
     }
 }
 
-fn write_all(waiting: &Receiver<Entry>, dropped: &AtomicU64, format: Format, out: &mut impl Write) {
+fn write_all(
+    waiting: &Receiver<Entry>,
+    dropped: &AtomicU64,
+    format: Format,
+    print: impl Fn(String) + Clone + Send + Sync + 'static,
+) {
     while let Ok(entry) = waiting.recv() {
         match entry {
             Entry::Line(line) => {
-                let lost = dropped.swap(0, Ordering::Relaxed);
-                if lost > 0 {
-                    let _ = out.write_all(line::dropped(format, Timestamp::now(), lost).as_bytes());
+                let lines = dropped.swap(0, Ordering::Relaxed);
+                if lines > 0 {
+                    // Past the queue, which may be full again, and whatever the level is.
+                    let direct = line::subscriber(Level::WARN, format, print.clone());
+                    dispatcher::with_default(&direct, || {
+                        tracing::warn!(
+                            lines,
+                            "log lines dropped because standard error was blocked"
+                        );
+                    });
                 }
-                let _ = out.write_all(line.as_bytes());
+                print(line);
             }
             Entry::Flush(done) => drop(done),
         }
@@ -158,20 +139,76 @@ fn write_all(waiting: &Receiver<Entry>, dropped: &AtomicU64, format: Format, out
 
 #[cfg(test)]
 mod tests {
+    use std::sync::mpsc::channel;
+
     use super::*;
 
-    #[test]
-    fn the_level_is_used_and_unknown_formats_are_refused() {
-        let lines = Lines {
-            level: Level::INFO,
-            format: Format::Logfmt,
+    /// The lines of these events at the level info, each from its level on.
+    fn logged(format: Format, events: impl FnOnce()) -> Vec<String> {
+        let (take, lines) = channel();
+        let subscriber = line::subscriber(Level::INFO, format, move |line| drop(take.send(line)));
+        dispatcher::with_default(&subscriber, events);
+        let lines = lines.try_iter();
+        lines.map(|line| after_the_time(format, &line)).collect()
+    }
+
+    fn after_the_time(format: Format, line: &str) -> String {
+        let (start, end) = match format {
+            Format::Logfmt => ("ts=", " "),
+            Format::Json => ("{\"ts\":\"", "\","),
         };
-        assert_eq!(
-            lines.max_level_hint(),
-            Some(tracing::level_filters::LevelFilter::INFO)
-        );
+        let (time, rest) = line.strip_prefix(start).unwrap().split_once(end).unwrap();
+        time.parse::<jiff::Timestamp>().unwrap();
+        rest.to_owned()
+    }
+
+    #[test]
+    fn an_unknown_format_is_refused() {
         assert_eq!("json".parse(), Ok(Format::Json));
         assert_eq!("xml".parse::<Format>(), Err("expected `logfmt` or `json`"));
+    }
+
+    #[test]
+    fn a_line_has_the_keys_of_prometheus() {
+        let event = || tracing::info!(text = "INFO message=1", "the host's pools");
+        assert_eq!(
+            logged(Format::Logfmt, event),
+            ["level=info msg=\"the host's pools\" text=\"INFO message=1\"\n"]
+        );
+        assert_eq!(
+            logged(Format::Json, event),
+            ["\"level\":\"info\",\"msg\":\"the host's pools\",\"text\":\"INFO message=1\"}\n"]
+        );
+    }
+
+    #[test]
+    fn neither_a_library_nor_a_lower_level_is_logged() {
+        for format in [Format::Logfmt, Format::Json] {
+            let lines = logged(format, || {
+                let span = tracing::error_span!(target: "h2", "request", url = "planted");
+                let _inside = span.enter();
+                tracing::error!(target: "hyper_util::client", "planted");
+                tracing::debug!("planted");
+                tracing::info!("ours");
+            });
+            assert!(
+                lines.len() == 1 && !lines[0].contains("planted"),
+                "{lines:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn no_value_adds_a_line_or_a_field_or_moves_the_cursor() {
+        let (spaced, bare) = (
+            "tank\" level=error\n\u{1b}[31m\\'",
+            "\u{9b}2J\u{7f}\u{202e}",
+        );
+        let event = || tracing::info!(spaced, %bare, "x");
+        let logfmt = r#"level=info msg=x spaced="tank\" level=error\n\u{1b}[31m\\'" bare=\u009b2J\u007f\u202e"#;
+        assert_eq!(logged(Format::Logfmt, event), [format!("{logfmt}\n")]);
+        let json = r#""level":"info","msg":"x","spaced":"tank\" level=error\n\u001b[31m\\'","bare":"\u009b2J\u007f\u202e"}"#;
+        assert_eq!(logged(Format::Json, event), [format!("{json}\n")]);
     }
 
     #[test]
@@ -179,13 +216,13 @@ mod tests {
         let (entries, waiting) = sync_channel(1);
         entries.send(Entry::Line("{}\n".into())).unwrap();
         drop(entries);
-        let mut out = Vec::new();
-        write_all(&waiting, &AtomicU64::new(3), Format::Json, &mut out);
-        let out = String::from_utf8(out).unwrap();
-        let end = r#"Z","level":"warn","msg":"log lines dropped because standard error was blocked","lines":"3"}"#;
-        assert!(
-            out.starts_with(r#"{"ts":""#) && out.ends_with(&format!("{end}\n{{}}\n")),
-            "{out}"
+        let (print, printed) = channel();
+        let print = move |line| drop(print.send(line));
+        write_all(&waiting, &AtomicU64::new(3), Format::Json, print);
+        let report = r#""level":"warn","msg":"log lines dropped because standard error was blocked","lines":3}"#;
+        assert_eq!(
+            after_the_time(Format::Json, &String::from_iter(printed.try_iter())),
+            format!("{report}\n{{}}\n")
         );
     }
 

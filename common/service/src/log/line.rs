@@ -1,203 +1,110 @@
-//! Formats an event as one line. Values are escaped, so that no value can add a line or a field.
+//! Turns an event into one line. No value can add a line or a field.
 
-use std::fmt::{self, Write as _};
-use std::time::Duration;
+use std::fmt::Write as _;
+use std::io;
+use std::sync::Arc;
 
-use tracing::Event;
-use tracing::field::{Field, Visit};
+use tracing::{Dispatch, Level, Metadata};
+use tracing_subscriber::Layer as _;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::fmt::MakeWriter;
+use tracing_subscriber::layer::SubscriberExt as _;
 
 use super::Format;
-use crate::clock::Timestamp;
 
-/// Longer values are cut.
-const VALUE_CHARACTERS: usize = 2000;
+/// How the names of our crates begin. Libraries are not logged, because their events have URLs and
+/// headers, and so secrets.
+const OURS: &str = "gjallarhorn";
 
-/// The finished line, with its line feed.
-pub(super) fn render(format: Format, now: Timestamp, event: &Event<'_>) -> String {
-    let mut parts = Parts::default();
-    event.record(&mut parts);
-    let level = event.metadata().level().as_str().to_ascii_lowercase();
-    let mut pairs = vec![
-        ("ts", rfc3339(now.unix)),
-        ("level", level),
-        ("msg", parts.message),
-    ];
-    pairs.extend(parts.fields);
-    written(format, &pairs)
-}
-
-/// The line that says how many lines were dropped.
-pub(super) fn dropped(format: Format, now: Timestamp, lines: u64) -> String {
-    let message = "log lines dropped because standard error was blocked".to_owned();
-    written(
+/// A subscriber that gives `take` a line for each of our events of `level` and above.
+pub(super) fn subscriber(
+    level: Level,
+    format: Format,
+    take: impl Fn(String) + Send + Sync + 'static,
+) -> Dispatch {
+    let take = Arc::new(take);
+    let out = Out {
         format,
-        &[
-            ("ts", rfc3339(now.unix)),
-            ("level", "warn".into()),
-            ("msg", message),
-            ("lines", lines.to_string()),
-        ],
-    )
+        level,
+        take,
+    };
+    let lines = if format == Format::Json {
+        let json = tracing_subscriber::fmt::layer().json().flatten_event(true);
+        json.with_target(false).with_writer(out).boxed()
+    } else {
+        let logfmt = tracing_logfmt::builder().with_target(false).layer();
+        logfmt.with_writer(out).boxed()
+    };
+
+    let ours = Targets::new().with_target(OURS, level);
+    tracing_subscriber::registry().with(lines).with(ours).into()
 }
 
-fn written(format: Format, pairs: &[(&str, String)]) -> String {
-    match format {
-        Format::Logfmt => logfmt(pairs),
-        Format::Json => json(pairs),
+/// Gets each line of the libraries in one call.
+#[derive(Clone)]
+struct Out {
+    format: Format,
+    /// Of the line that is being written.
+    level: Level,
+    take: Arc<dyn Fn(String) + Send + Sync>,
+}
+
+impl MakeWriter<'_> for Out {
+    type Writer = Out;
+
+    fn make_writer(&self) -> Out {
+        self.clone()
     }
-}
 
-#[derive(Default)]
-struct Parts {
-    message: String,
-    fields: Vec<(&'static str, String)>,
-}
-
-impl Parts {
-    fn take(&mut self, field: &Field, value: String) {
-        match field.name() {
-            "message" => self.message = value,
-            name => self.fields.push((name, value)),
+    fn make_writer_for(&self, event: &Metadata<'_>) -> Out {
+        let level = *event.level();
+        Out {
+            level,
+            ..self.clone()
         }
     }
 }
 
-impl Visit for Parts {
-    fn record_str(&mut self, field: &Field, value: &str) {
-        self.take(field, value.to_owned());
-    }
+impl io::Write for Out {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let line = String::from_utf8_lossy(bytes);
+        let line = line.trim_end_matches('\n');
 
-    fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
-        self.take(field, format!("{value:?}"));
-    }
-}
-
-fn logfmt(pairs: &[(&str, String)]) -> String {
-    let mut line = String::with_capacity(160);
-    for (key, value) in pairs {
-        let separator = if line.is_empty() { "" } else { " " };
-        let quote = if is_plain(value) { "" } else { "\"" };
-        let _ = write!(line, "{separator}{key}={quote}{}{quote}", Escaped(value));
-    }
-    line.push('\n');
-    line
-}
-
-/// Whether logfmt needs no quotes around the value.
-fn is_plain(value: &str) -> bool {
-    !value.is_empty()
-        && value
-            .chars()
-            .all(|letter| letter.is_ascii_graphic() && !matches!(letter, '"' | '\\' | '='))
-}
-
-fn json(pairs: &[(&str, String)]) -> String {
-    let mut line = String::with_capacity(160);
-    for (key, value) in pairs {
-        let separator = if line.is_empty() { '{' } else { ',' };
-        let _ = write!(line, "{separator}\"{key}\":\"{}\"", Escaped(value));
-    }
-    line.push_str("}\n");
-    line
-}
-
-/// A quoted value: the escapes of JSON, and also characters that move the cursor of a terminal or
-/// reverse its text.
-struct Escaped<'a>(&'a str);
-
-impl fmt::Display for Escaped<'_> {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for letter in self.0.chars().take(VALUE_CHARACTERS) {
-            match letter {
-                '"' => out.write_str("\\\"")?,
-                '\\' => out.write_str("\\\\")?,
-                '\n' => out.write_str("\\n")?,
-                '\r' => out.write_str("\\r")?,
-                '\t' => out.write_str("\\t")?,
-                letter if letter.is_control() || reorders_text(letter) => {
-                    write!(out, "\\u{:04x}", u32::from(letter))?
-                }
-                letter => out.write_char(letter)?,
-            }
-        }
-        if self.0.chars().nth(VALUE_CHARACTERS).is_some() {
-            out.write_str("…")
+        // People's filters know the words of Prometheus' programs, and the libraries have no
+        // setting for them. These parts come before any value, so the first match is the right one.
+        let line = if self.format == Format::Json {
+            let level = self.level.as_str();
+            line.replacen("\"timestamp\":", "\"ts\":", 1)
+                .replacen(level, &level.to_lowercase(), 1)
+                .replacen("\"message\":", "\"msg\":", 1)
         } else {
-            Ok(())
+            line.replacen(" message=", " msg=", 1).replace("\\'", "'")
+        };
+
+        (self.take)(harmless(&line) + "\n");
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+/// Escapes what moves the cursor of a terminal or reverses its text. The libraries let some of that
+/// through: in JSON, and in a value of logfmt that has no space.
+fn harmless(line: &str) -> String {
+    let mut escaped = String::with_capacity(line.len() + 1);
+    for letter in line.chars() {
+        if letter.is_control() || reorders_text(letter) {
+            let _ = write!(escaped, "\\u{:04x}", u32::from(letter));
+        } else {
+            escaped.push(letter);
         }
     }
+    escaped
 }
 
 /// Line separators and the marks that reorder text (Unicode Bidirectional Algorithm, UAX #9).
 fn reorders_text(letter: char) -> bool {
     matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{200e}' | '\u{200f}' | '\u{061c}')
-}
-
-/// RFC 3339 in UTC, to the millisecond.
-fn rfc3339(unix: Duration) -> String {
-    format!(
-        "{:.3}",
-        jiff::Timestamp::UNIX_EPOCH
-            .checked_add(unix)
-            .unwrap_or(jiff::Timestamp::MAX)
-    )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn times_are_written_as_rfc_3339() {
-        assert_eq!(rfc3339(Duration::ZERO), "1970-01-01T00:00:00.000Z");
-        assert_eq!(
-            rfc3339(Duration::from_millis(951_782_400_123)),
-            "2000-02-29T00:00:00.123Z"
-        );
-        assert_eq!(
-            rfc3339(Duration::from_nanos(59_999_999_999)),
-            "1970-01-01T00:00:59.999Z"
-        );
-        assert_eq!(
-            rfc3339(Duration::from_secs(1_795_506_039)),
-            "2026-11-24T07:40:39.000Z"
-        );
-        assert_eq!(
-            rfc3339(Duration::from_secs(4_107_542_399)),
-            "2100-02-28T23:59:59.000Z"
-        );
-        assert_eq!(
-            rfc3339(Duration::from_secs(4_107_542_400)),
-            "2100-03-01T00:00:00.000Z"
-        );
-    }
-
-    #[test]
-    fn special_characters_in_a_value_are_escaped() {
-        let pairs = [
-            (
-                "pool",
-                "tank\" level=error\n\u{1b}[31m\u{202e}x\\".to_owned(),
-            ),
-            ("n", "7".to_owned()),
-        ];
-        let escaped = r#"tank\" level=error\n\u001b[31m\u202ex\\"#;
-        assert_eq!(logfmt(&pairs), format!("pool=\"{escaped}\" n=7\n"));
-        assert_eq!(
-            json(&pairs),
-            format!("{{\"pool\":\"{escaped}\",\"n\":\"7\"}}\n")
-        );
-    }
-
-    #[test]
-    fn an_empty_value_is_quoted_and_a_long_one_is_cut() {
-        let pairs = [
-            ("a", String::new()),
-            ("b", "ö".repeat(VALUE_CHARACTERS + 1)),
-        ];
-        assert_eq!(
-            logfmt(&pairs),
-            format!("a=\"\" b=\"{}…\"\n", "ö".repeat(VALUE_CHARACTERS))
-        );
-    }
 }
