@@ -4,24 +4,22 @@ use std::ops::Range;
 
 use gjallarhorn_service::bounded::without_mark;
 use gjallarhorn_service::setup::{BEGIN, END};
+use yaml_edit::YamlFile;
 use yaml_serde::{Mapping, Value};
 
-use super::nodes::{Node, Shape};
-use super::splice::{back_over, column, line_break, line_end, line_start, put};
+use super::splice::{back_over, column, line_break, line_end, line_start, put, start};
 use super::{choose, tree};
 
 /// The lines of a top-level key and its value; `None` if it has no lines of its own.
 pub fn section(text: &str, name: &str) -> Option<Range<usize>> {
     let body = without_mark(text);
-    let root = Node::read(body).filter(|root| root.shape == Shape::Mapping && !root.is_flow)?;
-    let key = root.child(name)?.0.start;
+    let root = root(body).filter(|root| !root.is_flow_style())?;
+    let key = start(&root.find_entry_by_key(name)?.key_node()?);
     let next = root
-        .children
-        .iter()
-        .step_by(2)
-        .map(|key| key.start)
-        .find(|start| *start > key)
-        .unwrap_or(root.end);
+        .keys()
+        .map(|key| start(&key))
+        .find(|start| *start > key);
+    let next = next.unwrap_or_else(|| end_of_document(body));
     let end = back_over(
         body,
         if next == body.len() {
@@ -71,10 +69,16 @@ fn add(text: &str, path: &[&str], lines: &str, frame: fn(String) -> String) -> O
         return None;
     }
     choose(text, wanted, |text| {
-        let root = Node::read(text).unwrap_or_default();
-        let (mut key, mut node, mut missing) = (None, &root, path);
-        while let Some((name, value)) = missing.first().and_then(|name| node.child(name)) {
-            (key, node, missing) = (Some(name), value, &missing[1..]);
+        let (mut key, mut node, mut missing) = (None, root(text), path);
+        while let Some(entry) = missing
+            .first()
+            .and_then(|name| node.as_ref()?.find_entry_by_key(*name))
+        {
+            key = entry.key_node().as_ref().map(start);
+            node = entry
+                .value_node()
+                .and_then(|value| value.as_mapping().cloned());
+            missing = &missing[1..];
         }
         let nest = |inner: String, name: &&str| format!("{name}:\n{}", indented(&inner, 2));
         proposals(
@@ -87,32 +91,34 @@ fn add(text: &str, path: &[&str], lines: &str, frame: fn(String) -> String) -> O
 }
 
 /// Texts with the block in the mapping `node`, which is the value of `key` or the whole document.
-fn proposals(text: &str, key: Option<&Node>, node: &Node, block: &str) -> Vec<String> {
-    if node.is_flow {
-        let inside = text[node.start..]
-            .find('{')
-            .map(|at| node.start + at + 1)
-            .filter(|_| block.lines().count() == 1);
-        return inside
-            .map(|at| put(text, at..at, &format!("{}, ", block.trim_end())))
-            .into_iter()
-            .collect();
+fn proposals(
+    text: &str,
+    key: Option<usize>,
+    node: Option<yaml_edit::Mapping>,
+    block: &str,
+) -> Vec<String> {
+    if let Some(node) = node.as_ref().filter(|node| node.is_flow_style()) {
+        let at = node.byte_range().start as usize + 1;
+        let new = put(text, at..at, &format!("{}, ", block.trim_end()));
+        return Vec::from_iter((block.lines().count() == 1).then_some(new));
     }
-    let below_key = key.map_or(0, |key| column(text, key.start) + 2);
+    let below_key = key.map_or(0, |key| column(text, key) + 2);
+    let first = node.and_then(|node| node.keys().next());
     let block = indented(
         block,
-        node.children
-            .first()
-            .map_or(below_key, |first| column(text, first.start)),
+        first.map_or(below_key, |first| column(text, start(&first))),
     );
-    // A document may end with `...`.
-    let places = key.map_or(vec![text.len(), line_start(text, node.end)], |key| {
-        vec![line_end(text, key.start)]
-    });
-    places
-        .into_iter()
-        .map(|at| put(text, at..at, &block))
-        .collect()
+    let at = key.map_or(end_of_document(text), |key| line_end(text, key));
+    vec![put(text, at..at, &block)]
+}
+
+fn root(text: &str) -> Option<yaml_edit::Mapping> {
+    text.parse::<YamlFile>().ok()?.document()?.as_mapping()
+}
+
+/// A document may end with `...`.
+fn end_of_document(text: &str) -> usize {
+    text.find("\n...").map_or(text.len(), |at| at + 1)
 }
 
 /// Null becomes an empty mapping.

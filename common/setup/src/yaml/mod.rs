@@ -1,12 +1,11 @@
 //! Adds list items and keys to somebody's YAML file, and removes the items again. All other bytes
 //! stay.
 //!
-//! [`nodes`] finds the place and [`splice`] proposes new texts. A text is taken only if a second
+//! [`splice`] and [`keys`] propose new texts, with yaml-edit. A text is taken only if a second
 //! parser, the one that Prometheus' own is derived from, reads from it exactly the old content with
 //! the intended change.
 
 mod keys;
-mod nodes;
 mod splice;
 #[cfg(test)]
 mod tests;
@@ -152,7 +151,7 @@ impl Edit {
             return Ok(text.to_owned());
         };
         let edited = list(&mut wanted, path).map(|list| list.remove(number));
-        let proposals = |text: &str| splice::removed(text, path, number).unwrap_or_default();
+        let proposals = |text: &str| Vec::from_iter(splice::removed(text, path, number));
         edited.and_then(|_| choose(text, wanted, proposals)).with_context(|| {
             format!(
                 "`{}` is written in a way that cannot be changed safely, such as an alias. Remove this item, and run the command \

@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-use super::nodes::{Node, Shape};
+use yaml_edit::{Document, Sequence, YamlFile, YamlNode};
 
 /// How the comment above an added item begins.
 pub(super) const COMMENT: &str = "# gjallarhorn-router setup: ";
@@ -38,176 +38,116 @@ impl Item<'_> {
         }
         text
     }
-
-    /// A list with only this item, below these keys, in flow style.
-    fn nested(&self, keys: &[String]) -> String {
-        keys.iter()
-            .rev()
-            .fold(format!("[{}]", self.flow), |inner, key| {
-                format!("{{\"{key}\": {inner}}}")
-            })
-    }
 }
 
-/// Proposals with the item in the list at `path`. Keys that are missing are added.
+/// Proposals with the item in the list at `path`, the best first.
 pub(super) fn added(text: &str, path: &[String], item: &Item<'_>) -> Vec<String> {
-    let Some(root) = Node::read(text).filter(|root| root.shape == Shape::Mapping) else {
-        return vec![put(text, text.len()..text.len(), &item.lines(path, 0))];
+    // For a document without content, in which the library makes no keys.
+    let at_the_end = put(text, text.len()..text.len(), &item.lines(path, 0));
+    // The library would fill a `[]` with one long line.
+    let as_block = without_brackets(text, path).and_then(|text| inserted(&text, path, item));
+    let better = [
+        beside_items(text, path, item),
+        as_block,
+        inserted(text, path, item),
+    ];
+    better.into_iter().flatten().chain([at_the_end]).collect()
+}
+
+/// For a block list with items, where the library would part an item from its comments.
+fn beside_items(text: &str, path: &[String], item: &Item<'_>) -> Option<String> {
+    let list = list_in(&text.parse().ok()?, path).filter(|list| !list.is_flow_style())?;
+    let first = dash_line(text, &list.first()?)?;
+    let column = indentation(&text[first..]);
+
+    let at = if item.is_first {
+        back_over(text, first, usize::MAX)
+    } else {
+        let last = line_end(text, dash_line(text, &list.last()?)?);
+        let is_inside =
+            |line: &&str| line.trim().is_empty() || is_comment(line) || indentation(line) > column;
+        let lines = text[last..].split_inclusive('\n').take_while(is_inside);
+        back_over(text, last + lines.map(str::len).sum::<usize>(), column)
     };
-    let mut node = &root;
-    for (depth, name) in path.iter().enumerate() {
-        let rest = &path[depth + 1..];
-        match node.child(name) {
-            None => return with_key(text, node, &path[depth..], item),
-            Some((key, value)) if value.is_empty() => {
-                return filled(text, node.is_flow, key, value, rest, item);
-            }
-            Some((_, value)) => node = value,
+    Some(put(text, at..at, &item.lines(&[], column)))
+}
+
+/// For any list. Keys that are missing are added.
+fn inserted(text: &str, path: &[String], item: &Item<'_>) -> Option<String> {
+    let file: YamlFile = text.parse().ok()?;
+    let list = list_in(&file, path)?;
+    let number = if item.is_first { 0 } else { list.len() };
+    let new = if list.is_flow_style() && !list.is_empty() {
+        format!("[{}]", item.flow)
+    } else {
+        format!("- {}\n", item.block.trim_end().replace('\n', "\n  "))
+    };
+    list.insert(
+        number,
+        new.parse::<Document>().ok()?.as_sequence()?.first()?,
+    );
+
+    // The library cannot add a line with a comment.
+    let text = file.to_string();
+    let list = list_in(&text.parse().ok()?, path)?;
+    if list.is_flow_style() {
+        return Some(text);
+    }
+    let dash = dash_line(&text, &list.get(number)?)?;
+    let indent = " ".repeat(indentation(&text[dash..]));
+    let comment = format!("{indent}{COMMENT}{}\n", item.comment);
+    Some(put(&text, dash..dash, &comment))
+}
+
+/// A proposal without the item of this number in the list at `path`, and without our comment.
+pub(super) fn removed(text: &str, path: &[String], number: usize) -> Option<String> {
+    let list = list_in(&text.parse().ok()?, path)?;
+    let (mut text, is_block) = (text.to_owned(), !list.is_flow_style());
+    if is_block {
+        let dash = dash_line(&text, &list.get(number)?)?;
+        let above = line_start(&text, text[..dash].strip_suffix('\n').map_or(0, str::len));
+        if text[above..].trim_start().starts_with(COMMENT) {
+            text.replace_range(above..dash, "");
         }
     }
-    with_item(text, node, item).unwrap_or_default()
+
+    let file: YamlFile = text.parse().ok()?;
+    list_in(&file, path)?.remove(number)?;
+    let text = file.to_string();
+
+    // The library leaves `[]`, below which a person could not switch on an example.
+    let bare = without_brackets(&text, path).filter(|_| is_block);
+    Some(bare.unwrap_or(text))
 }
 
-fn with_key(text: &str, mapping: &Node, keys: &[String], item: &Item<'_>) -> Vec<String> {
-    if mapping.is_flow {
-        return before_bracket(
-            text,
-            mapping,
-            &format!("\"{}\": {}", keys[0], item.nested(&keys[1..])),
-        );
-    }
-    let column = mapping
-        .children
-        .first()
-        .map_or(0, |key| column(text, key.start));
-    after_block(text, mapping.end, column, &item.lines(keys, column))
+/// The text with nothing in place of the `[]` at `path`; `None` if none is there.
+fn without_brackets(text: &str, path: &[String]) -> Option<String> {
+    let file: YamlFile = text.parse().ok()?;
+    let list = list_in(&file, path).filter(|list| list.is_empty() && file.to_string() == text)?;
+    let (before, rest) = text.split_at_checked(start(&YamlNode::Sequence(list)))?;
+    Some([before.trim_end_matches(' '), rest.split_once(']')?.1].concat())
 }
 
-/// In place of null, `[]` or `{}`.
-fn filled(
-    text: &str,
-    is_flow: bool,
-    key: &Node,
-    value: &Node,
-    keys: &[String],
-    item: &Item<'_>,
-) -> Vec<String> {
-    let Some(colon) = text[key.start..].find(':').map(|at| key.start + at + 1) else {
-        return Vec::new();
-    };
-    let end = match &value.shape {
-        Shape::Scalar(word) if word.is_empty() => colon,
-        Shape::Scalar(_) => value.end,
-        _ => value.end + 1,
-    };
-    if end < colon || !text.is_char_boundary(end) {
-        return Vec::new();
+/// The list at a path, which is created if it is missing.
+fn list_in(file: &YamlFile, path: &[String]) -> Option<Sequence> {
+    let (last, above) = path.split_last()?;
+    let mut node = YamlNode::Mapping(file.ensure_document().as_mapping()?);
+    for name in above {
+        node = match (node, name.parse()) {
+            (YamlNode::Sequence(list), Ok(number)) => list.get(number)?,
+            (YamlNode::Mapping(keys), Err(_)) => match keys.get(name) {
+                Some(list @ YamlNode::Sequence(_)) => list,
+                _ => YamlNode::Mapping(keys.entry(name).or_insert_mapping()),
+            },
+            _ => return None,
+        };
     }
-    if is_flow {
-        return vec![put(text, colon..end, &format!(" {}", item.nested(keys)))];
-    }
-    let (text, column) = (put(text, colon..end, ""), column(text, key.start));
-    // Examples that are commented out stay next to their key.
-    let mut at = line_end(&text, colon);
-    while text[at..]
-        .lines()
-        .next()
-        .is_some_and(|line| is_comment(line) && indentation(line) > column)
-    {
-        at = line_end(&text, at);
-    }
-    vec![put(&text, at..at, &item.lines(keys, column + 2))]
+    Some(node.as_mapping()?.entry(last).or_insert_sequence())
 }
 
-fn with_item(text: &str, list: &Node, item: &Item<'_>) -> Option<Vec<String>> {
-    let first = list
-        .children
-        .first()
-        .filter(|_| list.shape == Shape::List)?;
-    if list.is_flow && item.is_first {
-        return Some(vec![put(
-            text,
-            first.start..first.start,
-            &format!("{}, ", item.flow),
-        )]);
-    } else if list.is_flow {
-        return Some(before_bracket(text, list, &item.flow));
-    }
-    let dash = dash_line(text, first)?;
-    let column = indentation(&text[dash..]);
-    let lines = item.lines(&[], column);
-    if !item.is_first {
-        return Some(after_block(text, list.end, column, &lines));
-    }
-    // The comments above the first item are about that one.
-    let at = back_over(text, dash, usize::MAX);
-    Some(vec![put(text, at..at, &lines)])
-}
-
-/// Proposals without the item of this number in the list at `path`.
-pub(super) fn removed(text: &str, path: &[String], number: usize) -> Option<Vec<String>> {
-    let root = Node::read(text)?;
-    let list = path
-        .iter()
-        .try_fold(&root, |node, name| Some(node.child(name)?.1))?;
-    let (item, next) = (list.children.get(number)?, list.children.get(number + 1));
-    let places = match (list.is_flow, next) {
-        (true, Some(next)) => vec![(item.start, next.start)],
-        (true, None) => {
-            let before = text[..item.start]
-                .trim_end()
-                .strip_suffix(',')
-                .map_or(item.start, str::len);
-            vec![
-                (before, text[..list.end].trim_end().len()),
-                (item.start, list.end),
-            ]
-        }
-        (false, _) => {
-            let dash = dash_line(text, item)?;
-            let above = line_start(text, text[..dash].strip_suffix('\n').map_or(0, str::len));
-            let start = if text[above..].trim_start().starts_with(COMMENT) {
-                above
-            } else {
-                dash
-            };
-            let bound = next.map_or(Some(line_start(text, list.end)), |next| {
-                dash_line(text, next)
-            })?;
-            vec![
-                (start, back_over(text, bound, indentation(&text[dash..]))),
-                (start, bound),
-            ]
-        }
-    };
-    Some(
-        places
-            .into_iter()
-            .filter(|(start, end)| start < end)
-            .map(|(start, end)| put(text, start..end, ""))
-            .collect(),
-    )
-}
-
-/// At the end of a flow collection, where there may be a comma or a comment.
-fn before_bracket(text: &str, node: &Node, new: &str) -> Vec<String> {
-    let places = [text[..node.end].trim_end().len(), node.end];
-    let both = |at: usize| {
-        [
-            put(text, at..at, &format!(", {new}")),
-            put(text, at..at, &format!(" {new}")),
-        ]
-    };
-    places.into_iter().flat_map(both).collect()
-}
-
-/// At the end of a block collection: before the comments about what follows, unless they are part
-/// of a text.
-fn after_block(text: &str, end: usize, column: usize, lines: &str) -> Vec<String> {
-    let bound = line_start(text, end);
-    [back_over(text, bound, column), bound]
-        .map(|at| put(text, at..at, lines))
-        .into()
+/// In bytes of the text.
+pub(super) fn start(node: &YamlNode) -> usize {
+    node.byte_range().start as usize
 }
 
 /// Goes up from the start of a line over empty lines, and over comments that are not indented
@@ -223,8 +163,8 @@ pub(super) fn back_over(text: &str, mut at: usize, column: usize) -> usize {
 }
 
 /// The start of the line with the dash of an item.
-fn dash_line(text: &str, item: &Node) -> Option<usize> {
-    let mut at = line_end(text, item.start);
+fn dash_line(text: &str, item: &YamlNode) -> Option<usize> {
+    let mut at = line_end(text, start(item));
     text[..at].split_inclusive('\n').rev().find_map(|line| {
         at -= line.len();
         line.trim_start().starts_with('-').then_some(at)

@@ -119,6 +119,19 @@ fn comments_stay_with_what_they_describe() {
 }
 
 #[test]
+fn a_key_with_only_examples_is_as_before_after_a_revert() {
+    let (edit, text) = (edit(Action::Append, "r"), "r: # c\n  # - example\nx: 1\n");
+    assert_eq!(edit.revert(&edit.apply(text).unwrap()).unwrap(), text);
+}
+
+#[test]
+fn empty_brackets_become_a_block() {
+    let edit = Edit::new(Action::Append, "r", "ours", "why");
+    let wanted = "r:\n  # gjallarhorn-router setup: why\n  - ours\nx: 1\n";
+    assert_eq!(edit.apply("r: []\nx: 1\n").unwrap(), wanted);
+}
+
+#[test]
 fn a_list_that_is_used_in_two_places_is_left_to_the_person() {
     for text in [
         "b: &x [one]\na:\n  r: *x\n",
