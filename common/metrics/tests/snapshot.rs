@@ -11,7 +11,6 @@ families! {
     pub ANSWER = histogram "answer_duration_seconds" Seconds [target];
 }
 
-#[expect(clippy::unwrap_used, reason = "a helper of tests may end the test")]
 fn drops(fill: impl Fn(&mut SnapshotBuilder)) -> (Drops, String) {
     let mut samples = Snapshot::builder(8);
     fill(&mut samples);
