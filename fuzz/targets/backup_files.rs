@@ -3,13 +3,16 @@
 
 #![no_main]
 
+use gjallarhorn_role_backup::dumps::parse::dated_name::DatedName;
+use gjallarhorn_role_backup::dumps::parse::file_name;
+use gjallarhorn_role_backup::dumps::parse::series_name::{SeriesName, dated_folder};
 use gjallarhorn_role_backup::model::schedule::time_zone;
-use gjallarhorn_role_backup::parse::dated_name::DatedName;
-use gjallarhorn_role_backup::parse::series_name::{SeriesName, dated_folder};
-use gjallarhorn_role_backup::parse::{canary, file_name, run::Run, zfs_mounts};
+use gjallarhorn_role_backup::tools::files::parse;
+use gjallarhorn_role_backup::tools::runs::parse::run::Run;
+use gjallarhorn_role_backup::tools::zfs::parse::zfs_mounts;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let _ = canary::time(bytes);
+    let _ = parse::time(bytes);
     let _ = zfs_mounts::mounted(bytes)
         .chain(zfs_mounts::in_fstab(bytes))
         .count();

@@ -2,10 +2,10 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::parse::backup_program::{find, recorded_as, repository};
-use gjallarhorn_role_backup::parse::exit_code::Origin;
-use gjallarhorn_role_backup::parse::shell::{Variables, commands};
-use gjallarhorn_role_backup::parse::{calendar, crontab};
+use gjallarhorn_role_backup::discover::parse::backup_program::{find, recorded_as, repository};
+use gjallarhorn_role_backup::discover::parse::shell::{Variables, commands};
+use gjallarhorn_role_backup::discover::parse::{calendar, crontab};
+use gjallarhorn_role_backup::tools::runs::parse::exit_code::Origin;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(text) = std::str::from_utf8(bytes) else {

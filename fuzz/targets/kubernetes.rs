@@ -4,11 +4,11 @@
 
 use std::time::Duration;
 
+use gjallarhorn_role_backup::kubernetes::parse::{claims, kubeconfig, page, refusal};
 use gjallarhorn_role_backup::model::{Expectation, Reading, Schedule, Status};
-use gjallarhorn_role_backup::parse::kubernetes::velero::Installation;
-use gjallarhorn_role_backup::parse::kubernetes::{
-    claims, cronjobs, kubeconfig, page, refusal, volumesnapshots,
-};
+use gjallarhorn_role_backup::tools::cronjobs::parse as cronjobs;
+use gjallarhorn_role_backup::tools::velero::parse::Installation;
+use gjallarhorn_role_backup::tools::volumesnapshots::parse as volumesnapshots;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::de::DeserializeOwned;

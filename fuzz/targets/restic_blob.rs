@@ -2,8 +2,8 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::parse::restic::Id;
-use gjallarhorn_role_backup::parse::restic::blob::Blob;
+use gjallarhorn_role_backup::tools::restic::parse::Id;
+use gjallarhorn_role_backup::tools::restic::parse::blob::Blob;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let id = Id::of(bytes);

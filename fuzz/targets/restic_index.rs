@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::parse::restic::index;
+use gjallarhorn_role_backup::tools::restic::parse::index;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let mut blobs = 0;

@@ -4,8 +4,8 @@
 #![no_main]
 
 use gjallarhorn_role_backup::model::Excludes;
-use gjallarhorn_role_backup::parse::kopia::{Sources, Status};
-use gjallarhorn_role_backup::parse::restic::{Group, Lock, Snapshot};
+use gjallarhorn_role_backup::tools::kopia::parse::{Sources, Status};
+use gjallarhorn_role_backup::tools::restic::parse::{Group, Lock, Snapshot};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = Lock::parse(bytes);

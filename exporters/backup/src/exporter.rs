@@ -20,10 +20,10 @@ use crate::coverage::Coverage;
 use crate::explain;
 pub use crate::families::TABLE;
 use crate::model::read_back::Progress;
-pub use crate::pings;
-use crate::pings::Pings;
 use crate::role::{Backup, MOST_TARGETS, TARGETS};
-use crate::source::zfs::check;
+pub use crate::tools::runs::pings;
+use crate::tools::runs::pings::Pings;
+use crate::tools::zfs::check;
 
 /// The deadline for a large repository on a slow line, or a folder with many files.
 const DEADLINE: Duration = Duration::from_secs(300);

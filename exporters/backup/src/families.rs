@@ -9,7 +9,7 @@ use gjallarhorn_metrics::{families, label_values};
 use crate::model::coverage::{DataType, Location, Reason, State};
 use crate::model::read_back::Progress;
 use crate::model::{Outcome, PartState, Place};
-use crate::source::{KINDS, Method};
+use crate::tools::{KINDS, Method};
 
 label_values! {
     /// The series of an item by how much they are needed. Those of the last class are left out

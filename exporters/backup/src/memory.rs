@@ -9,8 +9,8 @@ use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, bounded};
 use sha2::{Digest as _, Sha256};
 
-use crate::history::file_name;
 use crate::model::Record;
+use crate::tools::runs::history::file_name;
 
 /// Layout of the files.
 const VERSION: u32 = 1;

@@ -7,8 +7,8 @@ use jiff::Timestamp;
 
 use crate::families::{self as family, Class};
 use crate::model::{Assets, Ended, Needed, Outcome, Place, Record, Status, asset};
-use crate::source::Method;
 use crate::state::{ItemState, TargetState};
+use crate::tools::Method;
 
 /// A target on the page.
 pub(crate) struct Shown<'a> {

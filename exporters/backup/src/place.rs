@@ -9,7 +9,7 @@ use std::path::{Component, Path, PathBuf};
 use gjallarhorn_host::mounts::{self, Mount};
 use gjallarhorn_service::bounded;
 
-use crate::source::SourceConfig;
+use crate::tools::SourceConfig;
 
 /// The largest table of mounts.
 const MOUNTS_LIMIT: usize = 4 * 1024 * 1024;

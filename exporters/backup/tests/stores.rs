@@ -13,8 +13,8 @@ use std::time::{Duration, UNIX_EPOCH};
 use gjallarhorn_rig::rclone::Rclone;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_role_backup::config::Config;
-use gjallarhorn_role_backup::source::Paths;
-use gjallarhorn_role_backup::source::store::{self, Access, Store};
+use gjallarhorn_role_backup::stores::{self, Access, Store};
+use gjallarhorn_role_backup::tools::Paths;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::{FailureKind, bounded};
@@ -79,7 +79,7 @@ fn s3(folder: &TempDir, options: &[&str]) -> Rclone {
 
 fn names(store: &mut dyn Store, folder: &str) -> Vec<(String, u64, Option<i64>)> {
     let entries = store.list(folder, 10).unwrap();
-    let row = |entry: store::Entry| {
+    let row = |entry: stores::Entry| {
         (
             entry.name,
             entry.size,
@@ -105,8 +105,9 @@ fn a_repository_on_a_rest_server_is_read() {
         "rest:{}/backups/odin",
         server.url.replace("://", "://odin@")
     );
-    let open =
-        |credentials: &str| store::open(&address, "/".as_ref(), access(&own, credentials)).unwrap();
+    let open = |credentials: &str| {
+        stores::open(&address, "/".as_ref(), access(&own, credentials)).unwrap()
+    };
 
     let mut store = open(&format!("RESTIC_REST_PASSWORD={SECRET}"));
     assert_eq!(
@@ -135,7 +136,7 @@ fn a_repository_in_a_bucket_is_read() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     let server = s3(&folder, &[]);
     let open = |path: &str, secret: &str| {
-        store::open(
+        stores::open(
             &format!("s3:{}/{path}", server.url),
             "/".as_ref(),
             access(&own, &keys(secret)),
@@ -199,7 +200,7 @@ fn a_private_certificate_is_trusted_with_ca_file() {
             ca_file: Some(ca_file.clone()),
             ..access(&own, &keys(SECRET))
         };
-        store::open(
+        stores::open(
             &format!("s3:{}/backups/odin", server.url),
             "/".as_ref(),
             access,

@@ -4,7 +4,7 @@ use gjallarhorn_service::secret::SecretFile;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use crate::source::target::Names;
+use crate::tools::target::Names;
 
 /// Which data is compared with the backups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]

@@ -9,9 +9,9 @@ use crate::config::Target;
 use crate::model::read_back::ReadBack;
 use crate::model::volumes::{VolumeCopy, Volumes};
 use crate::model::{Held, PartState, Reading, Record, Storage};
-use crate::source::Tool;
-use crate::source::store::place::storage_at;
 use crate::state::TargetState;
+use crate::stores::place::storage_at;
+use crate::tools::Tool;
 
 /// What the configuration says of a target, and what it holds.
 #[derive(Clone, Debug)]

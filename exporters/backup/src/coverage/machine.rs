@@ -7,7 +7,7 @@ use gjallarhorn_host::root::Root;
 
 use super::disks::{Disks, Naming, Store, mount_of};
 use crate::model::Storage;
-use crate::source::store::place::storage_at;
+use crate::stores::place::storage_at;
 
 /// Reads this machine.
 #[derive(Debug)]

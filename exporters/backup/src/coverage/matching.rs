@@ -12,8 +12,8 @@ use crate::model::Held;
 use crate::model::coverage::{Location, Reason};
 use crate::model::original::{Dataset, Usage, Volume};
 use crate::model::read_back::Checked;
-use crate::parse::snapshot_name::matches;
-use crate::source::Tool;
+use crate::tools::Tool;
+use crate::tools::zfs::parse::snapshot_name::matches;
 
 /// A dataset counts its metadata too: so many bytes say nothing.
 const METADATA: u64 = 1 << 20;

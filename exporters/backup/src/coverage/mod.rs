@@ -22,14 +22,15 @@ use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
+use crate::kubernetes::claims;
 use crate::memory::warn_unless_stored;
 use crate::model::original::{Claim, Dataset};
 use crate::model::read_back::Wanted;
 use crate::model::volumes::Volumes;
 use crate::model::{Reading, utc};
-use crate::source::datasets::Lister;
-use crate::source::{Paths, claims};
 use crate::state::TargetState;
+use crate::tools::Paths;
+use crate::tools::zfs::datasets::Lister;
 
 mod data;
 mod devices;

@@ -13,7 +13,7 @@ use super::outlook::Outlook;
 use super::proven::Proven;
 use crate::config::coverage::Config;
 use crate::model::coverage::{DataType, Location, Reason, State};
-use crate::source::Tool;
+use crate::tools::Tool;
 
 /// Data that is not seen, such as that of a pool which is not imported, is remembered for so many
 /// days.

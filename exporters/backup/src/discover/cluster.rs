@@ -11,12 +11,12 @@ use jiff::Timestamp;
 use super::jobs::Times;
 use super::proposal::{Proposal, scalar};
 use super::{Shared, unread};
+use crate::kubernetes::parse::Metadata;
+use crate::kubernetes::{CRONJOBS, MICROK8S, Selection, ask};
 use crate::model::{Item, utc};
-use crate::parse::kubernetes::Metadata;
-use crate::parse::kubernetes::cronjobs::Work;
-use crate::parse::kubernetes::volumesnapshots::{VolumeSnapshot, reading};
-use crate::source::kubernetes::{CRONJOBS, MICROK8S, Selection, ask};
-use crate::source::{Paths, velero, volumesnapshots};
+use crate::tools::cronjobs::parse::Work;
+use crate::tools::volumesnapshots::parse::{VolumeSnapshot, reading};
+use crate::tools::{Paths, velero, volumesnapshots};
 
 /// Where an administrator's kubeconfig is, if there is no MicroK8s.
 const KUBECONFIGS: [&str; 3] = [

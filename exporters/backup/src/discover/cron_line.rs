@@ -2,10 +2,10 @@
 //!
 //! The command is shown up to the first word that may be a password.
 
+use super::parse::backup_program::{is_known, is_launcher, name};
+use super::parse::shell;
+use super::parse::wrapper::has;
 use super::script::UNREADABLE;
-use crate::parse::backup_program::{is_known, is_launcher, name};
-use crate::parse::shell;
-use crate::parse::wrapper::has;
 
 /// Words of commands that are no secret.
 const PLAIN: &str = "| || && ; . [ ] backup bzip2 cd cf compose copy create czf cjf cJf cvf cvzf czvf dbctl exec gzip pigz run save \

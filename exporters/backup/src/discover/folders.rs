@@ -8,7 +8,7 @@ use std::time::Duration;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
 use super::{Shared, unread};
-use crate::source::{Paths, time_limit};
+use crate::tools::{Paths, time_limit};
 
 /// Folders without backups, or with copies of what is elsewhere. Paths below the root.
 const LEFT_OUT: &[&str] = &[

@@ -7,14 +7,14 @@ use gjallarhorn_service::{Failure, FailureKind, lock};
 use jiff::tz::TimeZone;
 
 use super::cron_line::CronLine;
+use super::parse::calendar;
+use super::parse::crontab::{self, Line};
+use super::parse::shell::Variables;
 use super::script::{Scripts, Work, text_of};
 use super::{Shared, unread};
 use crate::model::Schedule;
 use crate::model::schedule::time_zone;
-use crate::parse::calendar;
-use crate::parse::crontab::{self, Line};
-use crate::parse::shell::Variables;
-use crate::source::Paths;
+use crate::tools::Paths;
 
 /// Larger crontabs are not read.
 const CRONTAB_LIMIT: usize = 256 * 1024;

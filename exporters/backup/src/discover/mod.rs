@@ -22,13 +22,14 @@ use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
 use crate::config::Config;
-use crate::source::Paths;
+use crate::tools::Paths;
 
 mod cluster;
 mod covers;
 mod cron_line;
 mod folders;
 mod jobs;
+pub mod parse;
 mod proposal;
 mod proposals;
 mod script;

@@ -7,10 +7,10 @@ use gjallarhorn_host::root::Root;
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 
 use super::covers::{self, Original};
-use crate::parse::backup_program::{self, Repository, option};
-use crate::parse::shell::{self, Variables};
-use crate::parse::wrapper::{Command, wrapped};
-use crate::source::store::Address;
+use super::parse::backup_program::{self, Repository, option};
+use super::parse::shell::{self, Variables};
+use super::parse::wrapper::{Command, wrapped};
+use crate::stores::Address;
 
 /// Larger files are programs.
 const SCRIPT_LIMIT: usize = 256 * 1024;

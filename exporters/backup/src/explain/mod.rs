@@ -12,10 +12,10 @@ use gjallarhorn_service::{FailureKind, Timestamp, lock};
 
 use crate::model::{AssetCopy, Ended, Needed, Place, Record, asset, utc};
 use crate::observe::SERIES_LIMIT;
-use crate::pings;
 use crate::role::{Backup, MOST_TARGETS, Watched};
-use crate::source::Method;
 use crate::state::{ItemState, TargetState};
+use crate::tools::Method;
+use crate::tools::runs::pings;
 
 mod item;
 mod read_back;

@@ -9,7 +9,7 @@ use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::setup::{Groups, Right};
 
 use crate::config::Config;
-use crate::source::permissions::GROUP;
+use crate::stores::permissions::GROUP;
 
 /// What the service needs on the host below `root`.
 pub(crate) fn needed(config: &Config, root: &Path) -> Vec<Right> {

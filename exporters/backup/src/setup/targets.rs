@@ -10,7 +10,7 @@ use gjallarhorn_service::setup::{ConfigFile, Edit, Setup, SetupError, indented};
 use super::edit;
 use crate::config::{Config, Target};
 use crate::discover::{self, NewTarget};
-use crate::source::SourceConfig;
+use crate::tools::SourceConfig;
 
 const CHANGE_THE_JOB: &str = "
 A target with `runs` learns of a backup only from its job. `setup` changes no job. If the comment above shows a change, make it now.

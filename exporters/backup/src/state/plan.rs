@@ -5,7 +5,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use crate::model::{Expectation, Item, Schedule, Status};
-use crate::parse::snapshot_name::matches;
+use crate::tools::zfs::parse::snapshot_name::matches;
 
 /// What is expected of every item of a target.
 #[derive(Clone, Debug)]

@@ -57,7 +57,8 @@ impl Repository {
         );
         fs::remove_dir_all(self.path("r/keys")).unwrap();
         fs::create_dir(self.path("r/keys")).unwrap();
-        let name = gjallarhorn_role_backup::parse::restic::Id::of(key.as_bytes()).to_string();
+        let name =
+            gjallarhorn_role_backup::tools::restic::parse::Id::of(key.as_bytes()).to_string();
         fs::write(self.path("r/keys").join(name), key).unwrap();
     }
 

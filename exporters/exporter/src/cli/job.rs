@@ -4,7 +4,8 @@ use std::ffi::OsString;
 
 use clap::Args;
 use clap::builder::PossibleValuesParser;
-use gjallarhorn_role_backup::parse::{exit_code, run::Event};
+use gjallarhorn_role_backup::tools::runs::parse::exit_code;
+use gjallarhorn_role_backup::tools::runs::parse::run::Event;
 
 const AFTER_HELP: &str = "\
 Put `run` in front of the backup command, in cron or in a systemd unit. The command keeps its output, its signals and its exit

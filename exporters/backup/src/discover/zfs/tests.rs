@@ -1,7 +1,7 @@
 use super::super::{Findings, section};
 use super::*;
 use crate::config::Config;
-use crate::source::zfs::tests::fake::{Fake, NOON};
+use crate::tools::zfs::tests::fake::{Fake, NOON};
 
 /// What is printed, without comments and in one line.
 fn printed(kernel: &Fake) -> (String, String) {

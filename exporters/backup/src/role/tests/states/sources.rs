@@ -10,11 +10,11 @@ use super::list::Made::{
     self, Empty, Failed, Good, Lacking, NoBytes, Partial, Small, Tiny, Unchanged,
 };
 use super::list::{OK, State, Store};
-use crate::parse::restic::Id;
-use crate::parse::restic::testing::{KEY, encrypt, key_file};
-use crate::source::kubernetes::testing::response as api_response;
-use crate::source::store::fake::{Fake, response};
-use crate::source::zfs::tests::{fake, source};
+use crate::kubernetes::testing::response as api_response;
+use crate::stores::fake::{Fake, response};
+use crate::tools::restic::parse::Id;
+use crate::tools::restic::parse::testing::{KEY, encrypt, key_file};
+use crate::tools::zfs::tests::{fake, source};
 
 /// A source as its configuration names it, and what is read instead of this machine.
 pub(super) type Prepared = (String, Option<Box<dyn Source>>);

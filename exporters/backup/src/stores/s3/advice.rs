@@ -1,0 +1,57 @@
+//! Error messages that say what to do about an error response of an S3 server.
+
+use gjallarhorn_client::Response;
+use gjallarhorn_service::FailureKind;
+
+use super::parse::{error_response, is_identifier};
+use crate::stores::address::S3Address;
+use crate::stores::http::REDIRECT;
+
+/// The failure kind and the message for an error response. The codes are those of the Amazon S3 API
+/// Reference ("Error responses").
+pub(super) fn advice(response: &Response, address: &S3Address) -> (FailureKind, String) {
+    let error = error_response(std::str::from_utf8(&response.body).unwrap_or_default());
+    let S3Address { bucket, prefix, .. } = address;
+    // Amazon sends the region of the bucket in this header with a redirect.
+    let in_header = response
+        .header("x-amz-bucket-region")
+        .filter(|region| is_identifier(region));
+    match (error.code.as_str(), response.status) {
+        ("InvalidAccessKeyId", _) => (
+            FailureKind::Denied,
+            "the server does not know the access key in the line `AWS_ACCESS_KEY_ID=…` of the credentials file"
+                .to_owned(),
+        ),
+        ("SignatureDoesNotMatch", _) => {
+            (FailureKind::Denied, "the line `AWS_SECRET_ACCESS_KEY=…` of the credentials file is wrong".to_owned())
+        }
+        ("RequestTimeTooSkewed", _) => (
+            FailureKind::Refused,
+            "the clocks of this machine and of the server differ by more than 15 minutes; see `timedatectl` on both"
+                .to_owned(),
+        ),
+        ("NoSuchBucket", _) => (FailureKind::Absent, format!("there is no bucket `{bucket}`")),
+        ("AuthorizationHeaderMalformed" | "PermanentRedirect", _) => {
+            (FailureKind::Refused, region(error.region.as_deref().or(in_header), address))
+        }
+        (_, 300..=399) => (FailureKind::Refused, REDIRECT.to_owned()),
+        ("AccessDenied", _) | (_, 401 | 403) => (
+            FailureKind::Denied,
+            format!("the access key needs `s3:ListBucket` on `{bucket}` and `s3:GetObject` on `{bucket}/{prefix}*`"),
+        ),
+        (_, 404) => (FailureKind::Absent, "status 404".to_owned()),
+        (code, status) => (FailureKind::Refused, format!("status {status} {code}").trim_end().to_owned()),
+    }
+}
+
+fn region(region: Option<&str>, address: &S3Address) -> String {
+    match region {
+        Some(region) if address.region_of_amazon().is_some() => {
+            format!(
+                "the bucket is in the region {region}; write the address with `s3.{region}.amazonaws.com`"
+            )
+        }
+        Some(region) => format!("the bucket is in the region {region}; add `region: {region}`"),
+        None => "the bucket is in another region; name it with `region`".to_owned(),
+    }
+}

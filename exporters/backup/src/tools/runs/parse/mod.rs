@@ -1,0 +1,5 @@
+//! Parsers.
+
+pub mod exit_code;
+pub mod ping;
+pub mod run;

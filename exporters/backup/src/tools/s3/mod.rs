@@ -1,0 +1,215 @@
+//! Dumps and copies in an S3 bucket: each object that a job uploads is a backup, or each dated
+//! folder.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use gjallarhorn_service::config::Size;
+use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_service::{Failure, FailureKind};
+use jiff::civil::Date;
+use jiff::fmt::strtime;
+use jiff::tz::TimeZone;
+use jiff::{SignedDuration, Timestamp};
+use schemars::JsonSchema;
+use serde::Deserialize;
+
+use super::{Method, Open, Paths, Source};
+use crate::dumps::parse::dated_name::DatedName;
+use crate::dumps::parse::name_pattern::{NamePattern, WILDCARDS};
+use crate::dumps::{Dump, Dumps, note};
+use crate::model::Reading;
+use crate::stores::s3::S3;
+use crate::stores::{Access, S3Address};
+
+mod objects;
+
+use objects::Filter;
+
+/// The maximum number of objects below one prefix. They take 20 requests at every reading.
+const MOST_OBJECTS: usize = 20_000;
+/// The maximum number of prefixes that are searched for the newest backup.
+const MOST_PERIODS: usize = 32;
+/// How many days back prefixes are made for.
+const MOST_DAYS: usize = 400;
+/// The largest offset from UTC. The time zone of the dates in object names is not known, so they
+/// may be this far ahead.
+const EASTERNMOST: SignedDuration = SignedDuration::from_hours(14);
+
+/// The key `s3` of a target.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Config {
+    bucket: S3Address,
+    #[serde(default)]
+    prefix: Prefix,
+    #[serde(default)]
+    suffix: String,
+    name: Option<DatedName>,
+    min_size: Option<Size<0, { u64::MAX }>>,
+    credentials_file: Option<SecretFile>,
+    ca_file: Option<PathBuf>,
+    region: Option<String>,
+}
+
+/// The common prefix of the keys. It may contain parts of a date, as in `pg/%Y/%m/`, and wildcards.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(try_from = "String")]
+struct Prefix(String);
+
+impl TryFrom<String> for Prefix {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Prefix, String> {
+        match strtime::format(&text, Date::default()) {
+            Ok(_) => Ok(Prefix(text)),
+            Err(error) => Err(format!(
+                "a prefix may contain parts of a date, such as %Y, %m and %d: {error}"
+            )),
+        }
+    }
+}
+
+impl Prefix {
+    /// The different prefixes of the last days, newest first.
+    fn periods(&self, now: Timestamp) -> Vec<String> {
+        let newest = TimeZone::UTC
+            .to_datetime(now.saturating_add(EASTERNMOST).unwrap_or(now))
+            .date();
+        let days = std::iter::successors(Some(newest), |day| day.yesterday().ok()).take(MOST_DAYS);
+        let mut periods = Vec::new();
+        for period in days.filter_map(|day| strtime::format(&self.0, day).ok()) {
+            if periods.len() < MOST_PERIODS && !periods.contains(&period) {
+                periods.push(period);
+            }
+        }
+        periods
+    }
+}
+
+impl Open for Config {
+    fn secrets(&self) -> Vec<&SecretFile> {
+        Vec::from_iter(&self.credentials_file)
+    }
+
+    fn open(&self, paths: &Paths) -> Box<dyn Source> {
+        let Config {
+            credentials_file,
+            ca_file,
+            region,
+            ..
+        } = self.clone();
+        let store = S3::new(
+            self.bucket.clone(),
+            Access {
+                credentials_file,
+                ca_file,
+                region,
+            },
+        );
+        Box::new(Objects {
+            config: self.clone(),
+            store,
+            dumps: Dumps::new(paths),
+        })
+    }
+
+    fn location(&self) -> String {
+        let name = self
+            .name
+            .as_ref()
+            .map_or("", DatedName::as_str)
+            .trim_start_matches('*');
+        format!(
+            "{}{}*{name}{}",
+            self.bucket,
+            self.prefix.0.trim_end_matches('*'),
+            self.suffix.trim_start_matches('*')
+        )
+    }
+
+    fn method(&self) -> Method {
+        Method::FileTime
+    }
+}
+
+struct Objects {
+    config: Config,
+    store: S3,
+    dumps: Dumps,
+}
+
+impl Source for Objects {
+    /// Lists the period with the newest good backup and the one before it, which is needed for the
+    /// usual size.
+    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+        let (mut dumps, mut others) = (Vec::<Dump>::new(), Vec::new());
+        let (filter, periods) = (Filter::new(&self.config), self.config.prefix.periods(now));
+        let (mut listed, mut objects) = (None, Vec::new());
+        for prefix in &periods {
+            let is_last = dumps.iter().any(|dump| !dump.is_empty());
+            // A server knows no wildcards.
+            let plain = prefix.split(WILDCARDS).next().unwrap_or_default();
+            if listed.replace(plain) != Some(plain) {
+                objects = self
+                    .store
+                    .objects(plain, "", MOST_OBJECTS)
+                    .map_err(with_advice)?;
+                others.extend(
+                    objects
+                        .iter()
+                        .rev()
+                        .take(4)
+                        .map(|object| object.name.clone()),
+                );
+            }
+            let pattern = NamePattern::new(&format!("{prefix}*"), false);
+            dumps.extend(filter.dumps(&objects, |key| {
+                key.starts_with(prefix) || pattern.read(key).is_some()
+            }));
+            if is_last {
+                break;
+            }
+        }
+        let about = "No object is a backup with this `prefix`, `name`, `suffix` and `min-size`. The bucket has:";
+        let nothing = note(about, others.iter().map(String::as_str)).filter(|_| dumps.is_empty());
+        // There may be older backups. An empty reading would report them as deleted.
+        if dumps.is_empty() && periods.len() > 1 {
+            let why = format!(
+                "the last {} periods have no matching object; is `prefix` right?",
+                periods.len()
+            );
+            let failure = Failure::new(
+                FailureKind::Absent,
+                "find objects in",
+                self.config.location(),
+            );
+            return Err(failure.because(nothing.unwrap_or(why)));
+        }
+        let mut reading = self.dumps.reading(dumps, now);
+        reading.notes.extend(nothing);
+        Ok(reading)
+    }
+
+    fn next_in(&self) -> Option<Duration> {
+        self.dumps.next_in()
+    }
+}
+
+/// Adds to the error for a long list how to shorten it.
+fn with_advice(failure: Failure) -> Failure {
+    if failure.kind != FailureKind::Oversized {
+        return failure;
+    }
+    let why = failure
+        .source
+        .as_ref()
+        .map(|source| format!("{source}; "))
+        .unwrap_or_default();
+    failure.because(format!(
+        "{why}use a longer `prefix`, with the month if the names contain it (`pg/%Y/%m/`)"
+    ))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,4 @@
+//! Parsers.
+
+pub mod snapshot_name;
+pub mod zfs_mounts;
