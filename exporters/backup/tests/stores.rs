@@ -13,6 +13,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use gjallarhorn_rig::rclone::Rclone;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_role_backup::config::Config;
+use gjallarhorn_role_backup::model::read_back::Wanted;
 use gjallarhorn_role_backup::stores::{self, Access, Store};
 use gjallarhorn_role_backup::tools::Paths;
 use gjallarhorn_service::failure::chain;
@@ -249,7 +250,7 @@ fn dumps_are_listed_but_not_downloaded() {
     let mut source = config.targets["pg"].source.open(&paths, true);
     for readings in 1..=2 {
         let reading = source
-            .read("2026-12-18T12:00:00Z".parse().unwrap())
+            .read("2026-12-18T12:00:00Z".parse().unwrap(), &Wanted::default)
             .unwrap();
         let backups = &reading.items[""].backups;
         let newest = backups
@@ -289,7 +290,7 @@ fn a_repository_is_read_with_lists_and_gets_only() {
     fs::write(&password, "another").unwrap();
     fs::set_permissions(&password, Permissions::from_mode(0o600)).unwrap();
     let text = format!(
-        "targets: {{odin: {{restic: {{repository: 's3:{}/backups/odin', credentials-file: {}, password-file: {}}}}}}}",
+        "targets: {{odin: {{restic: {{repository: 's3:{}/backups/odin', credentials-file: {}, password-file: {}, read-back-per-day: 0}}}}}}",
         server.url,
         own.path().join("credentials").display(),
         password.display()
@@ -304,7 +305,7 @@ fn a_repository_is_read_with_lists_and_gets_only() {
     // The keys are listed once. After that, one list is all that a reading with nothing new needs.
     for lists in [2, 3] {
         let reading = source
-            .read("2026-12-18T12:00:00Z".parse().unwrap())
+            .read("2026-12-18T12:00:00Z".parse().unwrap(), &Wanted::default)
             .unwrap();
         assert_eq!(
             reading

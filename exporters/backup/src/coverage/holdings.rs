@@ -138,12 +138,7 @@ impl Holder {
     }
 
     /// Takes the contents out of a reading. Blocks: it follows the path of the backups.
-    pub(super) fn find(
-        &self,
-        reading: &mut Reading,
-        volumes: &Volumes,
-        machine: &Machine,
-    ) -> Found {
+    pub(super) fn find(&self, reading: &mut Reading, machine: &Machine) -> Found {
         let mut known: Vec<(Storage, Store)> = Vec::new();
         let mut store = |storage: Storage| {
             let found = known
@@ -179,7 +174,7 @@ impl Holder {
         if self.location.starts_with('/') {
             found.folder = Some(machine.folder(&self.location).0);
         }
-        found.store = Some(match (&volumes.storage, found.contents.first()) {
+        found.store = Some(match (&reading.volumes.storage, found.contents.first()) {
             // The source says where its backups are.
             (Some(storage), _) => store(storage.clone()),
             (None, Some((_, _, version))) => version.store.clone(),

@@ -26,7 +26,6 @@ use crate::kubernetes::claims;
 use crate::memory::warn_unless_stored;
 use crate::model::original::{Claim, Dataset};
 use crate::model::read_back::Wanted;
-use crate::model::volumes::Volumes;
 use crate::model::{Reading, utc};
 use crate::state::TargetState;
 use crate::tools::Paths;
@@ -242,7 +241,7 @@ impl Coverage {
     }
 
     /// Takes the contents out of the reading of a target. Blocks.
-    pub(crate) fn find(&self, target: &str, reading: &mut Reading, volumes: &Volumes) -> Found {
+    pub(crate) fn find(&self, target: &str, reading: &mut Reading) -> Found {
         reading
             .originals
             .iter_mut()
@@ -255,7 +254,7 @@ impl Coverage {
                 ..holder.clone()
             });
         holder
-            .map(|holder| holder.find(reading, volumes, &self.machine))
+            .map(|holder| holder.find(reading, &self.machine))
             .unwrap_or_default()
     }
 

@@ -8,7 +8,9 @@ use gjallarhorn_service::FailureKind;
 use jiff::Timestamp;
 
 use super::content::Content;
+use super::read_back::ReadBack;
 use super::schedule::Schedule;
+use super::volumes::Volumes;
 
 /// The parts of one backup, by name.
 pub type Parts = BTreeMap<String, Part>;
@@ -186,6 +188,12 @@ pub struct Reading {
     pub originals: Option<BTreeSet<String>>,
     /// What people should know, or change in the configuration, for `explain`.
     pub notes: Vec<String>,
+    /// What it shows of single volumes.
+    pub volumes: Volumes,
+    /// A part that is left out for lack of a permission, with the command that helps.
+    pub denied: Option<String>,
+    /// What was found in the backups, if the source can look into them.
+    pub read_back: Option<ReadBack>,
 }
 
 impl Reading {

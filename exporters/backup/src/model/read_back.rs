@@ -101,7 +101,7 @@ label_values! {
 }
 
 /// What a source found by reading its backups back.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ReadBack {
     pub(crate) progress: Progress,

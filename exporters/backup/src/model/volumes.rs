@@ -8,7 +8,7 @@ use super::backup::Backup;
 use super::content::Storage;
 
 /// What one reading says of single volumes.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Volumes {
     /// By claim, `namespace/name`: the newest copy in each item, for each uid that the name has
     /// had.
@@ -27,7 +27,7 @@ pub struct Volumes {
 pub(crate) type Expiries = BTreeMap<String, Option<i64>>;
 
 /// A copy of a claim.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct VolumeCopy {
     pub(crate) item: String,
     pub(crate) uid: Option<String>,

@@ -169,24 +169,19 @@ impl Backup {
         source: &mut dyn Source,
         now: Timestamp,
     ) -> Result<(), Failure> {
-        source.look_for(&|| {
-            self.coverage
-                .as_ref()
+        let coverage = self.coverage.as_deref();
+        let wanted = || {
+            coverage
                 .map(|coverage| coverage.wanted(&target.name))
                 .unwrap_or_default()
-        });
-        let mut reading = source.read(utc(now))?;
+        };
+        let mut reading = source.read(utc(now), &wanted)?;
         if target.kind != "runs" {
             runs::add_verification(&mut reading, &target.history);
         }
-        let volumes = source.volumes();
         let left_out = reading.left_out.clone();
-        let found = self.coverage.as_ref().map(|coverage| {
-            (
-                coverage,
-                coverage.find(&target.name, &mut reading, &volumes),
-            )
-        });
+        let found = coverage.map(|coverage| coverage.find(&target.name, &mut reading));
+
         let (before, _) = target.state();
         if reading.is_blank && before.has_backups() {
             let failure = Failure::new(
@@ -198,16 +193,15 @@ impl Backup {
                 "there were backups, and now there is nothing at all; is the disk mounted?",
             ));
         }
+
         let mut state = TargetState::clone(&before);
-        state.read_volumes(volumes, &reading, &target.plan, utc(now));
         state.read(reading, &target.plan, utc(now));
-        state.denied = source.denied();
-        state.read_back = source.take_read_back().map(Arc::new);
         let state = Arc::new(state);
         *lock(&target.state) = (Arc::clone(&state), Some(now));
-        if let Some((coverage, found)) = found {
+        if let Some((coverage, found)) = coverage.zip(found) {
             coverage.learn(&target.name, found, &state, now);
         }
+
         if state.records != before.records || !target.is_stored.load(Ordering::Relaxed) {
             target.is_stored.store(
                 self.memory.store(&target.name, &state.records),
@@ -215,6 +209,7 @@ impl Backup {
             );
         }
         self.cleaned.call_once(|| self.memory.clean());
+
         match left_out {
             Some((kind, reason)) => Err(Failure::new(kind, "read", "every backup").because(reason)),
             None => Ok(()),

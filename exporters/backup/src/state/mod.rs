@@ -168,13 +168,8 @@ impl TargetState {
     }
 
     /// Takes over the volumes of a reading, and gives each copy the times of its schedule.
-    pub(crate) fn read_volumes(
-        &mut self,
-        mut volumes: Volumes,
-        reading: &Reading,
-        plan: &Plan,
-        now: Timestamp,
-    ) {
+    fn read_volumes(&mut self, reading: &mut Reading, plan: &Plan, now: Timestamp) {
+        let mut volumes = std::mem::take(&mut reading.volumes);
         for copy in volumes.copies.values_mut().flatten() {
             let Some(item) = reading.items.get(&copy.item) else {
                 continue;
@@ -206,6 +201,8 @@ impl TargetState {
 
     /// Takes over a reading.
     pub(crate) fn read(&mut self, mut reading: Reading, plan: &Plan, now: Timestamp) {
+        self.read_volumes(&mut reading, plan, now);
+
         self.items.clear();
         let mut items = std::mem::take(&mut reading.items);
         if self.records.keys().any(|name| !name.is_empty()) {
@@ -224,6 +221,7 @@ impl TargetState {
                 Box::new(ItemState::read(item, record, &reading, plan, now)),
             );
         }
+
         self.records
             .retain(|name, _| self.items.contains_key(name) || !reading.replaced.contains(name));
         self.miss(&reading, now);
@@ -235,18 +233,15 @@ impl TargetState {
                 .is_some_and(|record| record.ended.is_none())
         });
         self.expect_something(plan, now);
-        let Reading {
-            unreadable,
-            stale_locks,
-            free_bytes,
-            stores,
-            incomplete,
-            notes,
-            ..
-        } = reading;
-        (self.unreadable, self.stale_locks, self.free_bytes) =
-            (unreadable, stale_locks, free_bytes);
-        (self.stores, self.incomplete, self.notes) = (stores, incomplete, notes);
+
+        self.unreadable = reading.unreadable;
+        self.stale_locks = reading.stale_locks;
+        self.free_bytes = reading.free_bytes;
+        self.stores = reading.stores;
+        self.incomplete = reading.incomplete;
+        self.notes = reading.notes;
+        self.denied = reading.denied;
+        self.read_back = reading.read_back.map(Arc::new);
     }
 
     /// Notes the items that the source does not have any more.

@@ -16,8 +16,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use self::target::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
-use crate::model::read_back::{ReadBack, Wanted};
-use crate::model::volumes::Volumes;
+use crate::model::read_back::Wanted;
 use crate::model::{Place, Reading};
 
 pub mod cronjobs;
@@ -52,29 +51,13 @@ pub trait Source: Send {
     /// What it knows of them at `now`. Blocks: called again and again, never twice at once, so that
     /// it can keep what cannot change from one reading to the next.
     ///
+    /// A source that can look into its backups asks `wanted` for the folders to look for. That may
+    /// block, so the others do not call it.
+    ///
     /// # Errors
     /// The source as a whole cannot be read. A part that cannot be read is no error, and no number
     /// either.
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure>;
-
-    /// Lets the next reading look into the backups, if the source can. `wanted` gives the folders
-    /// to look for, and may block.
-    fn look_for(&mut self, _wanted: &dyn Fn() -> Wanted) {}
-
-    /// What that reading found in them.
-    fn take_read_back(&mut self) -> Option<ReadBack> {
-        None
-    }
-
-    /// Hands over what the last reading showed of single volumes.
-    fn volumes(&mut self) -> Volumes {
-        Volumes::default()
-    }
-
-    /// A part that the last reading left out for lack of a permission, with the command that helps.
-    fn denied(&self) -> Option<String> {
-        None
-    }
+    fn read(&mut self, now: Timestamp, wanted: &dyn Fn() -> Wanted) -> Result<Reading, Failure>;
 
     /// The time until the next reading, if that must be sooner than usual: asked after each
     /// reading, also after one that failed.

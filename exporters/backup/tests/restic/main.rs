@@ -230,8 +230,7 @@ fn read(folder: &Path, now: Timestamp) -> Result<Reading, Failure> {
         target: "photos".into(),
     };
     let mut source = config.targets["photos"].source.open(&paths, true);
-    source.look_for(&Wanted::default);
-    source.read(now)
+    source.read(now, &Wanted::default)
 }
 
 fn text(value: &Value) -> &str {

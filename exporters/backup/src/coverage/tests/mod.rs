@@ -158,6 +158,7 @@ impl House {
         let (mut reading, mut state) = (
             Reading {
                 items,
+                read_back,
                 ..Reading::default()
             },
             TargetState::default(),
@@ -172,11 +173,8 @@ impl House {
             retired: Vec::new(),
             usual_since: None,
         };
-        let found = self
-            .coverage
-            .find(target, &mut reading, &Volumes::default());
+        let found = self.coverage.find(target, &mut reading);
         state.read(reading, &plan, at(NOW));
-        state.read_back = read_back.map(Arc::new);
         self.coverage.learn(
             target,
             found,

@@ -4,6 +4,7 @@ use std::os::unix::fs::MetadataExt as _;
 
 use super::*;
 use crate::exporter::BackupExporter;
+use crate::model::read_back::Wanted;
 use crate::model::{Backup as Copy, Item, Outcome, Reading};
 use gjallarhorn_service::bounded;
 use gjallarhorn_service::exporter::Exporter as _;
@@ -12,7 +13,7 @@ use gjallarhorn_service::exporter::Exporter as _;
 struct Items(usize);
 
 impl Source for Items {
-    fn read(&mut self, now: jiff::Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, now: jiff::Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let item = |number: usize| {
             let days = if number + 1 == self.0 {
                 [31, 30]

@@ -12,6 +12,7 @@ use self::verifications::{OF_CRONJOB, Verifications};
 use super::{Open, Paths, Source};
 use crate::kubernetes::{CRONJOBS, JOBS, Selection, ask};
 use crate::model::Reading;
+use crate::model::read_back::Wanted;
 
 pub mod parse;
 pub mod verifications;
@@ -44,7 +45,7 @@ impl Open for Config {
 }
 
 impl Source for Config {
-    fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, _now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let namespace = self.namespace.as_deref();
         let (cronjobs, jobs, verifications) = ask(self.kubeconfig.as_ref(), async |api| {
             let selector = &self.selector;
@@ -96,7 +97,9 @@ mod tests {
             server.kubeconfig(folder.path())
         );
         let mut config: Config = parse("cronjobs", &text).unwrap();
-        let reading = config.read(Timestamp::UNIX_EPOCH).unwrap();
+        let reading = config
+            .read(Timestamp::UNIX_EPOCH, &Wanted::default)
+            .unwrap();
         assert_eq!(reading.items.len(), 7);
         let requests = server.requests();
         assert!(
@@ -128,7 +131,9 @@ mod tests {
         let kubeconfig = server.kubeconfig(folder.path());
         let text = format!("{{selector: backup=yes, kubeconfig: {kubeconfig}}}");
         let mut config: Config = parse("cronjobs", &text).unwrap();
-        let reading = config.read(Timestamp::UNIX_EPOCH).unwrap();
+        let reading = config
+            .read(Timestamp::UNIX_EPOCH, &Wanted::default)
+            .unwrap();
         assert!(reading.items["velero/rsync"].verified.is_some());
     }
 

@@ -21,6 +21,7 @@ use serde::Deserialize;
 use super::{Method, Open, Paths, Source};
 use crate::dumps::Dumps;
 use crate::dumps::parse::dated_name::DatedName;
+use crate::model::read_back::Wanted;
 use crate::model::{Backup, Item, Outcome, Reading};
 use crate::stores::permissions;
 
@@ -149,13 +150,14 @@ struct Files {
 }
 
 impl Source for Files {
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let reading = match self.config.kind {
             Kind::Marker => marker(&self.config.path).map(one),
             Kind::Canary => canary(&self.config.path).map(one),
             Kind::Folder | Kind::Tree => self.folder(now),
         };
         let mut reading = reading.map_err(|failure| self.with_advice(failure))?;
+
         let path = &self.config.path;
         let disk = if path.is_dir() {
             path
@@ -168,20 +170,21 @@ impl Source for Files {
             .flat_map(|item| &item.backups)
             .any(Backup::is_good);
         reading.is_blank = self.mount.is_away(disk, has_backups, reading.is_blank);
+
         // Below a bare mount point lies another disk.
         let disk = statvfs(disk).ok().filter(|_| !reading.is_blank);
         let free_bytes =
             disk.and_then(|disk| disk.blocks_available().checked_mul(disk.fragment_size()));
+
+        let denied = self
+            .denied
+            .as_ref()
+            .map(|part| format!("{part}; {}", permissions::for_listing(path)));
         Ok(Reading {
             free_bytes,
+            denied,
             ..reading
         })
-    }
-
-    fn denied(&self) -> Option<String> {
-        let part = self.denied.as_ref()?;
-        let advice = permissions::for_listing(&self.config.path);
-        Some(format!("{part}; {advice}"))
     }
 
     fn next_in(&self) -> Option<Duration> {

@@ -15,6 +15,7 @@ use serde::de::DeserializeOwned;
 
 use self::parse::{Repository, Sources, Status};
 use super::{Open, Paths, Source};
+use crate::model::read_back::Wanted;
 use crate::model::{Backup, Content, Reading, Storage};
 use crate::stores::access::{Credentials, basic};
 use crate::stores::http::{Http, REDIRECT};
@@ -67,7 +68,7 @@ struct Kopia {
 }
 
 impl Source for Kopia {
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let sources: Sources = self.get(SOURCES)?;
         // Only coverage needs it, and can do without.
         let storage = self
@@ -182,7 +183,7 @@ mod tests {
         });
         let mut read = || {
             source
-                .read("2026-12-22T20:00:00Z".parse().unwrap())
+                .read("2026-12-22T20:00:00Z".parse().unwrap(), &Wanted::default)
                 .unwrap()
                 .items["root@odin:/srv/photos"]
                 .clone()

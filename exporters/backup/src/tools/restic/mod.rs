@@ -12,7 +12,7 @@ use jiff::Timestamp;
 
 use self::parse::{Id, Key, Snapshot, file};
 use super::{Open as _, Paths, Source};
-use crate::model::read_back::{ReadBack, Wanted};
+use crate::model::read_back::Wanted;
 use crate::model::{Backup, Gone, Outcome, Reading};
 use crate::stores::{Entry, Store};
 
@@ -66,50 +66,13 @@ struct Restic {
     reported: BTreeSet<Id>,
     locks: Locks,
     reader: Reader,
-    /// What the next reading looks for, and what the last one found.
-    wanted: Option<Wanted>,
-    found: Option<ReadBack>,
 }
 
 impl Source for Restic {
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
-        let (files, locks) = self.store.snapshots_and_locks(MOST_FILES)?;
-        // A file that is still being written has another name.
-        let listed: Listed = files
-            .iter()
-            .filter_map(|file| Some((Id::parse(&file.name)?, file)))
-            .collect();
-        if listed.is_empty() {
-            self.check_repository()?;
-        }
-        let unreadable = self.read_snapshots(&listed)?;
-        // Locks are worth less than snapshots: if they cannot be read, they are left out.
-        let locks = locks.filter(|locks| locks.len() <= MOST_LOCKS);
-        let has_locks = locks.is_some();
-        self.locks.read(
-            locks.unwrap_or_default(),
-            self.store.as_mut(),
-            self.keys.as_ref().and_then(Keys::known),
-        );
-        let reading = match unreadable {
-            Some(_) => self.by_snapshots(&listed, now)?,
-            None => by_file_times(&listed, now)?,
-        };
-        let stale_locks = has_locks.then(|| self.locks.stale(now));
-        Ok(Reading {
-            unreadable,
-            stale_locks,
-            free_bytes: self.store.free_bytes(),
-            ..reading
-        })
-    }
-
-    fn look_for(&mut self, wanted: &dyn Fn() -> Wanted) {
-        self.wanted = self.config.keys.password_file.is_some().then(wanted);
-    }
-
-    fn take_read_back(&mut self) -> Option<ReadBack> {
-        self.found.take()
+    fn read(&mut self, now: Timestamp, wanted: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
+        // Without the password nothing can be read back.
+        let wanted = self.keys.is_some().then(wanted);
+        self.reading(now, wanted.as_ref())
     }
 }
 
@@ -135,8 +98,6 @@ impl Restic {
         Restic {
             keys: config.keys.password_file.clone().map(keys),
             reader: Reader::new(&config, paths),
-            wanted: None,
-            found: None,
             config,
             store,
             snapshots: Snapshots::default(),
@@ -145,34 +106,72 @@ impl Restic {
         }
     }
 
-    fn by_snapshots(&mut self, listed: &Listed, now: Timestamp) -> Result<Reading, Failure> {
+    /// Reads back too, if `wanted` says what to look for.
+    fn reading(&mut self, now: Timestamp, wanted: Option<&Wanted>) -> Result<Reading, Failure> {
+        let (files, locks) = self.store.snapshots_and_locks(MOST_FILES)?;
+        // A file that is still being written has another name.
+        let listed: Listed = files
+            .iter()
+            .filter_map(|file| Some((Id::parse(&file.name)?, file)))
+            .collect();
+        if listed.is_empty() {
+            self.check_repository()?;
+        }
+
+        let unreadable = self.read_snapshots(&listed)?;
+
+        // Locks are worth less than snapshots: if they cannot be read, they are left out.
+        let locks = locks.filter(|locks| locks.len() <= MOST_LOCKS);
+        let has_locks = locks.is_some();
+        self.locks.read(
+            locks.unwrap_or_default(),
+            self.store.as_mut(),
+            self.keys.as_ref().and_then(Keys::known),
+        );
+
+        let reading = match unreadable {
+            Some(_) => self.by_snapshots(&listed, wanted, now)?,
+            None => by_file_times(&listed, now)?,
+        };
+        let stale_locks = has_locks.then(|| self.locks.stale(now));
+        Ok(Reading {
+            unreadable,
+            stale_locks,
+            free_bytes: self.store.free_bytes(),
+            ..reading
+        })
+    }
+
+    fn by_snapshots(
+        &mut self,
+        listed: &Listed,
+        wanted: Option<&Wanted>,
+        now: Timestamp,
+    ) -> Result<Reading, Failure> {
         let all = self.snapshots.in_order();
         let chosen: Vec<_> = all
             .iter()
             .filter(|stored| self.config.wants(&stored.origin))
             .collect();
         let grouped = grouping::group(&chosen, self.config.keys.group_by)?;
-        if let Some((wanted, keys)) = self.wanted.take().zip(self.keys.as_mut()) {
+
+        let mut read_back = None;
+        if let Some((wanted, keys)) = wanted.zip(self.keys.as_mut()) {
             let good = items::good_ones(grouped.groups.iter().chain(&grouped.extra), now);
-            self.found = Some(self.reader.update(
-                Opened {
-                    store: self.store.as_mut(),
-                    keys,
-                    listed,
-                },
-                &good,
-                &wanted,
-                now,
-            ));
+            let opened = Opened {
+                store: self.store.as_mut(),
+                keys,
+                listed,
+            };
+            read_back = Some(self.reader.update(opened, &good, wanted, now));
         }
-        Ok(items::reading(
-            all,
-            grouped,
-            &self.config,
-            &self.locks,
-            &self.reader.proofs,
-            now,
-        ))
+
+        let proofs = &self.reader.proofs;
+        let reading = items::reading(all, grouped, &self.config, &self.locks, proofs, now);
+        Ok(Reading {
+            read_back,
+            ..reading
+        })
     }
 
     /// An empty list is believed only of a repository: the folder of a disk that is not mounted is

@@ -12,6 +12,7 @@ use serde::Deserialize;
 use self::history::{Entry, History};
 use self::parse::run::{Event, Reporter};
 use super::{Open, Paths, Source};
+use crate::model::read_back::Wanted;
 use crate::model::{Backup, Item, Outcome, Reading};
 
 pub mod history;
@@ -41,7 +42,7 @@ impl Open for Config {
 }
 
 impl Source for History {
-    fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, _now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let entries = History::read(self).map_err(|failure| match failure.kind {
             FailureKind::Denied => {
                 let folder = self.folder().display();

@@ -19,6 +19,7 @@ use crate::dumps::parse::dated_name::DatedName;
 use crate::dumps::parse::name_pattern::{NamePattern, WILDCARDS};
 use crate::dumps::{Dump, Dumps, note};
 use crate::model::Reading;
+use crate::model::read_back::Wanted;
 use crate::stores::s3::S3;
 use crate::stores::{Access, S3Address};
 
@@ -142,7 +143,7 @@ struct Objects {
 impl Source for Objects {
     /// Lists the period with the newest good backup and the one before it, which is needed for the
     /// usual size.
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let (mut dumps, mut others) = (Vec::<Dump>::new(), Vec::new());
         let (filter, periods) = (Filter::new(&self.config), self.config.prefix.periods(now));
         let (mut listed, mut objects) = (None, Vec::new());

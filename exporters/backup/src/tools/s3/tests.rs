@@ -16,7 +16,9 @@ fn reading(server: &Fake, keys: &str) -> Result<Reading, Failure> {
         state: state.path().into(),
         target: "dumps".into(),
     };
-    config.open(&paths).read(NOW.parse().unwrap())
+    config
+        .open(&paths)
+        .read(NOW.parse().unwrap(), &Wanted::default)
 }
 
 fn read(server: &Fake, keys: &str) -> Result<Vec<(i64, Option<u64>)>, Failure> {

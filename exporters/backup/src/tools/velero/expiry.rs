@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::model::volumes::{Expiries, Volumes};
+use crate::model::volumes::Expiries;
 use crate::model::{FAST_CLOCK, Reading};
 
 /// What is remembered, by item.
@@ -22,17 +22,12 @@ pub(super) struct Remembered {
 }
 
 /// Marks the items that have lost nothing but expired Backups, and returns what to remember.
-pub(super) fn follow(
-    before: &Memory,
-    reading: &mut Reading,
-    volumes: &mut Volumes,
-    now: Timestamp,
-) -> Memory {
+pub(super) fn follow(before: &Memory, reading: &mut Reading, now: Timestamp) -> Memory {
     let (mut memory, nothing) = (Memory::new(), Remembered::default());
     for (name, item) in reading.items.iter_mut().filter(|(_, item)| !item.is_extra) {
         let (before, backups) = (
             before.get(name).unwrap_or(&nothing),
-            volumes.expiries.remove(name).unwrap_or_default(),
+            reading.volumes.expiries.remove(name).unwrap_or_default(),
         );
         let gone = before
             .backups
@@ -46,7 +41,7 @@ pub(super) fn follow(
         // The last success stays, so that the next Backup is due at its time.
         item.is_runs = has_expired;
         if has_expired && backups.is_empty() {
-            volumes.expired.insert(name.clone());
+            reading.volumes.expired.insert(name.clone());
             reading.notes.push(format!(
                 "The last good Backup of {name} has expired, and Velero has deleted it. Give the Schedule a longer `ttl`."
             ));

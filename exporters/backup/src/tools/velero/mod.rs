@@ -13,8 +13,7 @@ use crate::kubernetes::claims;
 use crate::kubernetes::{Resource, Selection, ask};
 use crate::memory::{expiry_file, warn_unless_stored};
 use crate::model::Reading;
-use crate::model::read_back::{Progress, ReadBack};
-use crate::model::volumes::Volumes;
+use crate::model::read_back::{Progress, Wanted};
 use crate::tools::cronjobs::verifications::{OF_VELERO, Verifications};
 
 mod expiry;
@@ -76,8 +75,6 @@ impl Open for Config {
             config: self.clone(),
             file,
             memory: None,
-            volumes: Volumes::default(),
-            found: None,
         })
     }
 
@@ -96,46 +93,31 @@ struct Reader {
     file: StateFile,
     /// `None` until the file was read.
     memory: Option<expiry::Memory>,
-    volumes: Volumes,
-    found: Option<ReadBack>,
 }
 
 impl Source for Reader {
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
-        let (mut reading, mut volumes, found) = self.config.list(now)?;
-        self.found = Some(found);
+    fn read(&mut self, now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
+        let mut reading = self.config.list(now)?;
+
         let before = self
             .memory
             .take()
             .map_or_else(|| self.file.load_or_default("expiries"), Ok)?;
-        let memory = expiry::follow(&before, &mut reading, &mut volumes, now);
+        let memory = expiry::follow(&before, &mut reading, now);
         if memory != before {
             warn_unless_stored(
                 self.file.store(&memory),
                 "when the Backups of Velero expire",
             );
         }
-        (self.memory, self.volumes) = (Some(memory), volumes);
+        self.memory = Some(memory);
+
         Ok(reading)
-    }
-
-    fn take_read_back(&mut self) -> Option<ReadBack> {
-        self.found.take()
-    }
-
-    fn volumes(&mut self) -> Volumes {
-        std::mem::take(&mut self.volumes)
-    }
-}
-
-impl Source for Config {
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
-        Ok(self.list(now)?.0)
     }
 }
 
 impl Config {
-    fn list(&self, now: Timestamp) -> Result<(Reading, Volumes, ReadBack), Failure> {
+    fn list(&self, now: Timestamp) -> Result<Reading, Failure> {
         let namespace = Selection {
             namespace: Some(&self.namespace),
             selector: "",
@@ -164,6 +146,7 @@ impl Config {
                 };
                 Ok((installation, claims, jobs, repositories))
             })?;
+
         // The API server has an empty list for a namespace that does not exist.
         if installation.schedules.is_empty() && installation.locations.is_empty() {
             let nothing = Failure::new(
@@ -175,28 +158,24 @@ impl Config {
                 "there is no BackupStorageLocation; `kubectl get schedules -A` shows where it is",
             ));
         }
-        let (mut reading, mut volumes) =
-            installation.by_volume(claims.as_deref().unwrap_or_default());
+
+        let mut reading = installation.reading_with(claims.as_deref().unwrap_or_default());
         jobs.add_to_schedules(&mut reading);
+
         let listed = repositories.as_deref().unwrap_or_default();
-        let mut found = read_back::of(
-            listed,
-            &installation.locations,
-            &jobs,
-            &mut volumes,
-            &mut reading,
-            now,
-        );
+        let mut found = read_back::of(listed, &installation.locations, &jobs, &mut reading, now);
         if repositories.is_none() {
             reading.notes.push(NO_REPOSITORIES.to_owned());
             if found.progress != Progress::Off {
                 found.progress = Progress::Denied;
             }
         }
+        reading.read_back = Some(found);
+
         reading
             .notes
             .extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
-        Ok((reading, volumes, found))
+        Ok(reading)
     }
 }
 
@@ -230,11 +209,11 @@ mod tests {
 
     fn read(server: &ApiServer) -> Result<Reading, Failure> {
         let folder = tempfile::tempdir().unwrap();
-        let mut config = Config {
+        let config = Config {
             kubeconfig: Some(server.kubeconfig(folder.path())),
             ..Config::default()
         };
-        config.read("2026-12-18T12:00:00Z".parse().unwrap())
+        config.list("2026-12-18T12:00:00Z".parse().unwrap())
     }
 
     #[test]

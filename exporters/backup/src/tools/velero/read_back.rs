@@ -15,12 +15,11 @@ const RESTORES: &str = "gjallarhorn/restores";
 /// The `activeDeadlineSeconds` of the chart's CronJob.
 const LONGEST_JOB: SignedDuration = SignedDuration::from_hours(20);
 
-/// Tells each copy in `volumes` whether it was read back, and whether it can be restored.
+/// Tells each copy of a volume in `reading` whether it was read back, and whether it can be restored.
 pub(super) fn of(
     repositories: &[Repository],
     locations: &[Location],
     jobs: &Verifications,
-    volumes: &mut Volumes,
     reading: &mut Reading,
     now: Timestamp,
 ) -> ReadBack {
@@ -30,7 +29,7 @@ pub(super) fn of(
     let mut failure = None;
     for repository in repositories {
         let name = format!("{}/{}", repository.location(), repository.namespace());
-        let claims = mark(repository, volumes, now);
+        let claims = mark(repository, &mut reading.volumes, now);
         // Velero can neither use nor delete what is in a location that was removed.
         if !locations
             .iter()
@@ -61,10 +60,12 @@ pub(super) fn of(
             reading.stores.insert(name, usable);
         }
     }
+
     for (namespace, time) in jobs.last_good_by(RESTORES) {
-        mark_restored(namespace, time, volumes);
+        mark_restored(namespace, time, &mut reading.volumes);
     }
-    let times = by_item(volumes, reading.originals.as_ref());
+
+    let times = by_item(&reading.volumes, reading.originals.as_ref());
     for item in reading.items.keys() {
         match times.get(item.as_str()) {
             Some(Some(time)) => drop(found.sampled.insert(item.clone(), *time)),
@@ -72,6 +73,7 @@ pub(super) fn of(
             None => drop(found.without_data.insert(item.clone())),
         }
     }
+
     let obstacle = obstacle(jobs, failure, is_all_read, now);
     found.is_doubtful = !damage.is_empty();
     // A new BackupRepository in the place of a damaged one says nothing yet.

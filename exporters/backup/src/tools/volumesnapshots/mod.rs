@@ -10,6 +10,7 @@ use super::{Open, Paths, Source};
 use crate::kubernetes::claims;
 use crate::kubernetes::{Resource, Selection, ask};
 use crate::model::Reading;
+use crate::model::read_back::Wanted;
 
 pub mod parse;
 
@@ -47,7 +48,7 @@ impl Open for Config {
 }
 
 impl Source for Config {
-    fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, _now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let selection = Selection {
             namespace: self.namespace.as_deref(),
             selector: &self.selector,
@@ -82,7 +83,14 @@ mod tests {
             kubeconfig,
             ..Config::default()
         };
-        assert_eq!(config.read(Timestamp::UNIX_EPOCH).unwrap().items.len(), 3);
+        assert_eq!(
+            config
+                .read(Timestamp::UNIX_EPOCH, &Wanted::default)
+                .unwrap()
+                .items
+                .len(),
+            3
+        );
         let requests = server.requests();
         assert!(
             requests.len() == 2
@@ -90,8 +98,11 @@ mod tests {
             "{requests:?}"
         );
         config.namespace = None;
-        let failure =
-            gjallarhorn_service::failure::chain(&config.read(Timestamp::UNIX_EPOCH).unwrap_err());
+        let failure = gjallarhorn_service::failure::chain(
+            &config
+                .read(Timestamp::UNIX_EPOCH, &Wanted::default)
+                .unwrap_err(),
+        );
         assert!(
             failure.contains("is the CSI snapshot controller installed there?"),
             "{failure}"

@@ -12,7 +12,7 @@ use super::target::Known;
 use super::{Config, tree};
 use crate::memory::warn_unless_stored;
 use crate::model::Reading;
-use crate::model::read_back::ReadBack;
+use crate::model::read_back::{ReadBack, Wanted};
 use crate::tools::Source;
 
 /// A pool that is imported for its backup may be there for a minute. While it is away, a reading
@@ -39,7 +39,6 @@ pub(super) struct Reader {
     file: StateFile,
     /// `None` until the file was read.
     scrubs: Option<Scrubs>,
-    found: Option<ReadBack>,
 }
 
 impl Reader {
@@ -61,7 +60,6 @@ impl Reader {
             next_in: None,
             file,
             scrubs: None,
-            found: None,
         }
     }
 
@@ -84,9 +82,10 @@ impl Reader {
 }
 
 impl Source for Reader {
-    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+    fn read(&mut self, now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let datasets = self.datasets.as_mut().map_err(|failure| failure.again())?;
         let reading = self.known.read(datasets, &self.config, now);
+
         if let Err(failure) = tree::check_pool(datasets, &self.config.dataset.0) {
             if datasets
                 .machine()
@@ -100,17 +99,15 @@ impl Source for Reader {
             self.next_in = Some(OFTEN);
             return Err(failure);
         }
+
         let large = PER_DATASET.saturating_mul(u32::try_from(self.known.len()).unwrap_or(u32::MAX));
         let pause = OFTEN.max(large);
         self.next_in = (!self.often_for.is_zero()).then_some(pause);
         self.often_for = self.often_for.saturating_sub(pause);
-        let reading = reading?;
-        self.found = self.read_back(now)?;
-        Ok(reading)
-    }
 
-    fn take_read_back(&mut self) -> Option<ReadBack> {
-        self.found.take()
+        let mut reading = reading?;
+        reading.read_back = self.read_back(now)?;
+        Ok(reading)
     }
 
     fn next_in(&self) -> Option<Duration> {

@@ -4,6 +4,7 @@
 use serde_json::{Value, json};
 
 use super::*;
+use crate::tools::Open as _;
 
 mod repositories;
 
@@ -349,10 +350,16 @@ fn a_copy_is_stored_when_its_target_is_read_after_the_list_of_claims() {
         &format!("{{coverage: {access}, targets: {{t: {away}}}}}"),
     );
     stage.rounds(at(NOON));
-    let mut source: crate::tools::velero::Config = parse("velero", &access).unwrap();
+    let config: crate::tools::velero::Config = parse("velero", &access).unwrap();
+    let state = tempfile::tempdir().unwrap();
+    let mut source = config.open(&Paths {
+        root: "/".into(),
+        state: state.path().into(),
+        target: "cluster".into(),
+    });
     stage
         .role
-        .read(&stage.role.targets[0], &mut source, at(NOON))
+        .read(&stage.role.targets[0], source.as_mut(), at(NOON))
         .unwrap();
     cluster.lists.insert("/backups", Vec::new());
     cluster.seen(0).has("data=home/db,state=dropped");

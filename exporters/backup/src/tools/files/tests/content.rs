@@ -64,7 +64,10 @@ fn old_folders_are_read_once() {
     (1..=14).for_each(|day| copy(root.path(), day, 99));
     let mut files = open(root.path(), DAYS);
     let mut looked_at = |now| {
-        assert_eq!(newest(&files.read(at(now)).unwrap()).files, Some(99));
+        assert_eq!(
+            newest(&files.read(at(now), &Wanted::default).unwrap()).files,
+            Some(99)
+        );
         files.folder.looked_at
     };
     // Long after this test has made them.
@@ -89,7 +92,7 @@ fn folders_beyond_the_budget_have_their_turn_later_and_are_never_called_small() 
         ..open(root.path(), DAYS)
     };
     let mut read = || {
-        let reading = files.read(at(4_000_000_000)).unwrap();
+        let reading = files.read(at(4_000_000_000), &Wanted::default).unwrap();
         assert!(
             reading.notes[0].starts_with("It is not known whether 2026-12-17 is empty"),
             "{reading:?}"
@@ -110,12 +113,15 @@ fn a_folder_that_is_being_filled_has_not_shrunk() {
     copy(root.path(), 18, 2);
     set_time(&root.path().join("days/2026-12-18/home"), hours_ago(0) - 5);
     let mut files = open(root.path(), DAYS);
-    let filling = files.read(at(NOON)).unwrap();
+    let filling = files.read(at(NOON), &Wanted::default).unwrap();
     assert_eq!(
         (newest(&filling).files, &*filling.notes[0]),
         (Some(20), "Still being written: 2026-12-18")
     );
-    assert_eq!(newest(&files.read(at(NOON + 600)).unwrap()).files, Some(2));
+    assert_eq!(
+        newest(&files.read(at(NOON + 600), &Wanted::default).unwrap()).files,
+        Some(2)
+    );
 }
 
 #[test]
@@ -208,7 +214,7 @@ fn an_empty_mount_point_is_blank_and_a_folder_with_other_files_is_not() {
         let nas = root.path().join("nas");
         write(&nas.join("db.sql"), "1000", 1000);
         let mut files = open(root.path(), keys);
-        let mut is_blank = || files.read(at(NOON)).unwrap().is_blank;
+        let mut is_blank = || files.read(at(NOON), &Wanted::default).unwrap().is_blank;
         assert!(!is_blank(), "{keys}");
         fs::remove_file(nas.join("db.sql")).unwrap();
         assert!(is_blank(), "{keys}");
@@ -260,7 +266,7 @@ fn a_disk_that_is_unmounted_is_told_from_one_that_was_emptied() {
         assert_eq!(
             sources
                 .each_mut()
-                .map(|files| files.read(at(NOON)).unwrap().is_blank),
+                .map(|files| files.read(at(NOON), &Wanted::default).unwrap().is_blank),
             [is_blank; 4],
             "{script}"
         );

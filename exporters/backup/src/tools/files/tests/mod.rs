@@ -42,7 +42,7 @@ fn reading(folder: &Path, keys: &str, budget: Budget) -> Result<Reading, Failure
         budget,
         ..open(folder, keys)
     }
-    .read(at(NOON))
+    .read(at(NOON), &Wanted::default)
 }
 
 fn read(folder: &Path, keys: &str) -> Result<Vec<Backup>, Failure> {
@@ -287,12 +287,22 @@ fn a_folder_that_takes_long_is_not_read_again_at_once() {
     let folder = tempfile::tempdir().unwrap();
     write(&folder.path().join("dumps/a"), "1", 1000);
     let mut files = open(folder.path(), "newest-in: /dumps");
-    let first = files.read(at(NOON)).unwrap();
+    let first = files.read(at(NOON), &Wanted::default).unwrap();
     files.last = Some((first, gjallarhorn_service::Timestamp::now(), SLOW));
     write(&folder.path().join("dumps/b"), "1", 2000);
-    assert_eq!(files.read(at(NOON)).unwrap().items[""].backups.len(), 1);
+    assert_eq!(
+        files.read(at(NOON), &Wanted::default).unwrap().items[""]
+            .backups
+            .len(),
+        1
+    );
     files.last.as_mut().unwrap().2 = Duration::ZERO;
-    assert_eq!(files.read(at(NOON)).unwrap().items[""].backups.len(), 2);
+    assert_eq!(
+        files.read(at(NOON), &Wanted::default).unwrap().items[""]
+            .backups
+            .len(),
+        2
+    );
 }
 
 #[test]

@@ -47,8 +47,7 @@ impl Watched {
     /// Reads the repository as after a restart with these keys.
     pub(super) fn read(&mut self, keys: &str) -> Reading {
         let mut source = source(&self.memory, &self.folder, keys);
-        source.look_for(&Wanted::default);
-        let reading = source.read(at(NOW)).unwrap();
+        let reading = source.read(at(NOW), &Wanted::default).unwrap();
         let plan = Plan {
             schedule: None,
             default: Schedule::Every(Duration::from_secs(86_400)),
@@ -225,7 +224,8 @@ fn a_note_and_an_error_name_the_group_by_that_fits() {
         (0..3).for_each(|run| add(&watched, run));
         assert!(watched.read(keys).notes[0].ends_with(&advice), "{field}");
         (3..501).for_each(|run| add(&watched, run));
-        let error = text(source(&watched.memory, &watched.folder, keys).read(at(NOW)));
+        let error =
+            text(source(&watched.memory, &watched.folder, keys).read(at(NOW), &Wanted::default));
         assert!(error.ends_with(&advice), "{error}");
     }
 }

@@ -200,7 +200,7 @@ fn three_thousand_snapshots_are_read_once() {
         );
     }
     let mut source = source(&memory, &folder, "");
-    let reading = source.read(at(NOW)).unwrap();
+    let reading = source.reading(at(NOW), None).unwrap();
     assert_eq!(
         ["odin:/home", "pi:/home"]
             .map(|item| (reading.items[item].count, reading.items[item].backups.len())),
@@ -223,11 +223,11 @@ fn three_thousand_snapshots_are_read_once() {
         (2, 1, 3000, 3003)
     );
 
-    assert_eq!(source.read(at(NOW)).unwrap(), reading);
+    assert_eq!(source.reading(at(NOW), None).unwrap(), reading);
     assert_eq!(memory.requests(), [LIST]);
 
     let new = memory.snapshot("2026-12-18T04:00:00Z", "odin", &["/home"]);
-    source.read(at(NOW)).unwrap();
+    source.reading(at(NOW), None).unwrap();
     assert_eq!(memory.requests(), [LIST.to_owned(), format!("GET {new}")]);
 }
 
@@ -244,7 +244,7 @@ fn a_damaged_snapshot_is_counted_and_hides_no_other() {
         .failing
         .insert(unreachable.clone(), FailureKind::Refused);
     memory.put("snapshots/0123-tmp-4567", Vec::new());
-    let reading = source.read(at(NOW)).unwrap();
+    let reading = source.reading(at(NOW), None).unwrap();
     assert_eq!(
         (
             reading.unreadable,
@@ -255,7 +255,7 @@ fn a_damaged_snapshot_is_counted_and_hides_no_other() {
     // Restored from another copy of the repository.
     memory.put(&damaged, good);
     lock(&memory.0).failing.clear();
-    let reading = source.read(at(NOW)).unwrap();
+    let reading = source.reading(at(NOW), None).unwrap();
     assert_eq!(
         (
             reading.unreadable,
@@ -276,20 +276,23 @@ fn a_store_that_fails_is_no_empty_repository() {
         FailureKind::Denied,
     ] {
         lock(&memory.0).failing.insert(first.clone(), kind);
-        assert_eq!(source.read(at(NOW)).unwrap_err().kind, kind);
+        assert_eq!(source.reading(at(NOW), None).unwrap_err().kind, kind);
     }
     lock(&memory.0).failing.clear();
-    assert_eq!(source.read(at(NOW)).unwrap().unreadable, Some(0));
+    assert_eq!(source.reading(at(NOW), None).unwrap().unreadable, Some(0));
     let more: Vec<String> = (1..=11)
         .map(|day| memory.snapshot(&format!("2026-12-{day:02}T02:00:00Z"), "odin", &["/home"]))
         .collect();
     lock(&memory.0)
         .failing
         .extend(more.into_iter().map(|name| (name, FailureKind::Refused)));
-    assert_eq!(source.read(at(NOW)).unwrap_err().kind, FailureKind::Refused);
+    assert_eq!(
+        source.reading(at(NOW), None).unwrap_err().kind,
+        FailureKind::Refused
+    );
     // The disk is not mounted any more.
     lock(&memory.0).files.clear();
-    let absent = text(source.read(at(NOW)));
+    let absent = text(source.reading(at(NOW), None));
     assert!(
         absent.contains("no restic repository; is the disk mounted"),
         "{absent}"
@@ -302,7 +305,10 @@ fn a_password_file_that_is_gone_is_no_disk_that_is_away() {
     let mut source = source(&memory, &folder, "");
     memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
     std::fs::remove_file(folder.path().join("password")).unwrap();
-    assert_eq!(source.read(at(NOW)).unwrap_err().kind, FailureKind::Denied);
+    assert_eq!(
+        source.reading(at(NOW), None).unwrap_err().kind,
+        FailureKind::Denied
+    );
 }
 
 #[test]
@@ -313,7 +319,7 @@ fn quotes_in_the_password_file_may_or_may_not_belong_to_the_password() {
         std::fs::write(folder.path().join("password"), "'right'\n").unwrap();
         memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
         assert_eq!(
-            names(&source.read(at(NOW)).unwrap()),
+            names(&source.reading(at(NOW), None).unwrap()),
             ["odin:/home"],
             "{password}"
         );
@@ -325,7 +331,7 @@ fn a_wrong_password_is_tried_once() {
     let (memory, folder) = (Memory::new(&KEY, "another"), tempfile::tempdir().unwrap());
     let mut source = source(&memory, &folder, "");
     memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
-    let denied = text(source.read(at(NOW)));
+    let denied = text(source.reading(at(NOW), None));
     assert!(
         denied.starts_with(
             "open /srv/restic: denied: no key of the repository has the password that was read from /"
@@ -333,11 +339,14 @@ fn a_wrong_password_is_tried_once() {
         "{denied}"
     );
     memory.requests();
-    assert_eq!(text(source.read(at(NOW))), denied);
+    assert_eq!(text(source.reading(at(NOW), None)), denied);
     assert_eq!(memory.requests(), [LIST, "LIST keys", "GET keys/1"]);
     // `restic key add`
     memory.put("keys/2", key_file(&KEY, "right"));
-    assert_eq!(names(&source.read(at(NOW)).unwrap()), ["odin:/home"]);
+    assert_eq!(
+        names(&source.reading(at(NOW), None).unwrap()),
+        ["odin:/home"]
+    );
 }
 
 #[test]
@@ -345,7 +354,7 @@ fn a_new_repository_in_the_same_place_is_opened_anew() {
     let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
     let mut source = source(&memory, &folder, "");
     let old = memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
-    source.read(at(NOW)).unwrap();
+    source.reading(at(NOW), None).unwrap();
     memory.remove(&old);
     memory.put("keys/1", key_file(&OTHER_KEY, "right"));
     memory.store(
@@ -353,7 +362,7 @@ fn a_new_repository_in_the_same_place_is_opened_anew() {
         "snapshots",
         &json!({"time": "2026-12-16T02:00:00Z", "hostname": "pi", "paths": ["/home"]}),
     );
-    let reading = source.read(at(NOW)).unwrap();
+    let reading = source.reading(at(NOW), None).unwrap();
     assert_eq!(
         (names(&reading), reading.unreadable),
         (vec!["pi:/home"], Some(0))
@@ -374,7 +383,7 @@ fn locks_show_what_runs_and_what_was_killed() {
     // The first backup of all.
     let first = lock("2026-12-18T11:55:00Z", "odin", false);
     assert_eq!(
-        source.read(at(NOW)).unwrap().items[""].running_since,
+        source.reading(at(NOW), None).unwrap().items[""].running_since,
         Some(at("2026-12-18T11:55:00Z"))
     );
     memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
@@ -385,14 +394,14 @@ fn locks_show_what_runs_and_what_was_killed() {
     lock("2026-12-18T12:05:00Z", "pi", true);
     lock("2026-12-18T11:00:00Z", "pi", false);
     memory.put(&format!("locks/{}", Id::of(b"")), Vec::new());
-    let reading = source.read(at("2026-12-18T12:06:00Z")).unwrap();
+    let reading = source.reading(at("2026-12-18T12:06:00Z"), None).unwrap();
     let running = ["odin:/home", "pi:/home"].map(|item| reading.items[item].running_since);
     assert_eq!(
         (running, reading.stale_locks),
         ([Some(at("2026-12-18T11:55:00Z")), None], Some(1))
     );
     memory.requests();
-    let reading = source.read(at("2026-12-18T12:40:00Z")).unwrap();
+    let reading = source.reading(at("2026-12-18T12:40:00Z"), None).unwrap();
     assert_eq!(
         (
             reading.items["odin:/home"].running_since,
@@ -417,9 +426,13 @@ fn the_configuration_chooses_snapshots() {
         ("tags: [nightly, weekly]", &[""]),
     ] {
         let mut source = source(&memory, &folder, keys);
-        assert_eq!(names(&source.read(at(NOW)).unwrap()), items, "{keys}");
+        assert_eq!(
+            names(&source.reading(at(NOW), None).unwrap()),
+            items,
+            "{keys}"
+        );
         memory.requests();
-        source.read(at(NOW)).unwrap();
+        source.reading(at(NOW), None).unwrap();
         assert_eq!(
             memory.requests(),
             [LIST],
@@ -440,7 +453,7 @@ fn without_a_password_there_are_the_times_of_files() {
         Box::new(memory.clone()),
         &paths("/nowhere".as_ref()),
     );
-    let reading = source.read(at(NOW)).unwrap();
+    let reading = source.reading(at(NOW), None).unwrap();
     assert_eq!(
         reading.items[""].backups,
         vec![Backup::new(at("2026-12-18T03:00:00Z"), Outcome::Ok); 2]
@@ -451,7 +464,7 @@ fn without_a_password_there_are_the_times_of_files() {
         .files
         .values_mut()
         .for_each(|file| file.1 = None);
-    let unknown = text(source.read(at(NOW)));
+    let unknown = text(source.reading(at(NOW), None));
     assert!(unknown.contains("add `password-file`"), "{unknown}");
 }
 
@@ -474,7 +487,8 @@ fn an_empty_password_file_opens_a_repository_without_a_password() {
             "repository: /srv/restic\npassword-file: /dev/null",
         )
         .unwrap();
-        let read = Restic::new(config, Box::new(memory), &paths("/nowhere".as_ref())).read(at(NOW));
+        let read = Restic::new(config, Box::new(memory), &paths("/nowhere".as_ref()))
+            .reading(at(NOW), None);
         assert_eq!(read.is_ok(), opens);
         assert!(opens || text(read).contains("read from /dev/null, which is empty"));
     }

@@ -4,7 +4,7 @@
 use super::packs::pack_of;
 use super::*;
 use crate::model::read_back::Presence::{self, Damaged, Missing, Part, Stored, Unread, Whole};
-use crate::model::read_back::{Progress, WantedFolder};
+use crate::model::read_back::{Progress, ReadBack, WantedFolder};
 
 pub(super) const BOTH: [&str; 2] = ["srv/a/cat", "srv/b/dog"];
 
@@ -81,9 +81,8 @@ impl House {
             boundaries: ["/srv/a/child".to_owned()].into(),
         };
         self.memory.requests();
-        self.source.look_for(&|| wanted.clone());
-        self.source.read(hour(hours)).unwrap();
-        self.source.take_read_back().unwrap()
+        let reading = self.source.read(hour(hours), &|| wanted.clone());
+        reading.unwrap().read_back.unwrap()
     }
 
     /// The packs that the last reading asked for.

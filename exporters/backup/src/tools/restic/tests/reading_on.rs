@@ -5,6 +5,7 @@ use super::reading_back::{BOTH, House, found, hour};
 use super::*;
 use crate::model::read_back::Presence::{Damaged, Missing, Stored, Unread};
 use crate::model::read_back::Progress;
+use crate::model::read_back::ReadBack;
 
 /// Enough for the index and some twenty trees at a time.
 const LOW: &str = "read-back-per-day: 100kB";
@@ -193,7 +194,7 @@ fn a_new_password_is_denied_until_the_exporter_has_it() {
         if restarts {
             house.restart("");
         }
-        let denied = text(house.source.read(hour(27)));
+        let denied = text(house.source.reading(hour(27), None));
         assert!(
             denied.contains("denied: no key") && denied.contains("gjallarhorn-exporter setup"),
             "{denied}"

@@ -83,30 +83,27 @@ impl Installation {
     /// The same, knowing all claims of the cluster. An empty list says nothing.
     #[must_use]
     pub fn reading_with(&self, claims: &[PersistentVolumeClaim]) -> Reading {
-        self.by_volume(claims).0
-    }
-
-    /// The same, and what is known of each volume.
-    pub(crate) fn by_volume(&self, claims: &[PersistentVolumeClaim]) -> (Reading, Volumes) {
         let newest = self.backups.iter().max_by_key(|backup| backup.started());
         let storage = location::storage(
             &self.locations,
             newest.map_or("", |backup| &backup.spec.storage_location),
         );
-        let mut volumes = Volumes {
-            storage: Some(storage),
-            ..Volumes::default()
-        };
         let mut reading = Reading {
+            volumes: Volumes {
+                storage: Some(storage),
+                ..Volumes::default()
+            },
             gone: Gone::Removed {
                 except: BTreeSet::new(),
             },
             ..Reading::default()
         };
+
         for schedule in &self.schedules {
             let item = schedule.item(&mut reading);
             reading.items.insert(schedule.metadata.name.clone(), item);
         }
+
         let ended = self.ended(&mut reading);
         let histories: Vec<(&str, History<'_>)> = ended
             .iter()
@@ -114,15 +111,17 @@ impl Installation {
             .collect();
         for (name, history) in &histories {
             let item = reading.items.entry((*name).to_owned()).or_default();
-            item.contents = copies::add(name, history, &self.locations, claims, &mut volumes);
+            item.contents =
+                copies::add(name, history, &self.locations, claims, &mut reading.volumes);
             history.fill(item, &self.locations, claims);
             reading.notes.extend(history.notes(item.is_extra));
         }
+
         reading.originals = originals(claims, &histories);
         for location in &self.locations {
             location.add_to(&mut reading);
         }
-        (reading, volumes)
+        reading
     }
 
     /// The Backups that have ended, by item. Those that run are noted in their items.

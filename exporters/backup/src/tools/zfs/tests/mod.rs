@@ -14,6 +14,7 @@ use jiff::Timestamp;
 
 use self::fake::{Fake, HOUR, NOON};
 use super::*;
+use crate::model::read_back::Wanted;
 use crate::model::{Item, Reading};
 
 /// A target, and the kernel that it reads.
@@ -37,7 +38,7 @@ impl Stage {
 
     fn read(&mut self, now: i64) -> Reading {
         self.reader
-            .read(Timestamp::from_second(now).unwrap())
+            .read(Timestamp::from_second(now).unwrap(), &Wanted::default)
             .unwrap()
     }
 

@@ -15,7 +15,9 @@ impl Stage {
     /// The age of the newest snapshot in hours or the kind of failure, and the seconds until the
     /// next reading.
     fn outcome(&mut self, now: i64) -> (Result<Option<i64>, FailureKind>, Option<u64>) {
-        let reading = self.reader.read(Timestamp::from_second(now).unwrap());
+        let reading = self
+            .reader
+            .read(Timestamp::from_second(now).unwrap(), &Wanted::default);
         let age = reading
             .map(|reading| summary(&reading)[0].2)
             .map_err(|failure| failure.kind);

@@ -169,7 +169,7 @@ fn what_cannot_be_read_is_a_failure_and_no_empty_list() {
     let failure = |config: &str| {
         Stage::new(&kernel, config)
             .reader
-            .read(Timestamp::UNIX_EPOCH)
+            .read(Timestamp::UNIX_EPOCH, &Wanted::default)
             .unwrap_err()
     };
     assert_eq!(
