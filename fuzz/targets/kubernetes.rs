@@ -22,7 +22,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     };
     let listed = objects(bytes);
     assert!(claims::bound(&listed, &objects(bytes)).len() <= listed.len());
-    let velero = installation.reading_with(&listed);
+    let velero = installation.reading(&listed);
     assert!(
         velero.items.len() <= installation.schedules.len() + 1,
         "one item for each Schedule, and one for the others"
@@ -33,7 +33,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         &objects(bytes),
         &TimeZone::UTC,
     ));
-    judge(&volumesnapshots::reading_with(&objects(bytes), &listed));
+    judge(&volumesnapshots::reading(&objects(bytes), &listed));
     if let Ok(text) = std::str::from_utf8(bytes) {
         let zone = TimeZone::UTC;
         let _ = (

@@ -3,14 +3,16 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::model::Excludes;
+use gjallarhorn_role_backup::model::{Excludes, Storage};
 use gjallarhorn_role_backup::tools::kopia::parse::{Sources, Status};
-use gjallarhorn_role_backup::tools::restic::parse::{Group, Lock, Snapshot};
+use gjallarhorn_role_backup::tools::restic::parse::{GroupBy, Lock, Snapshot};
+use jiff::Timestamp;
+use jiff::tz::TimeZone;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = Lock::parse(bytes);
     let _ = serde_json::from_slice(bytes)
-        .map(|sources: Sources| sources.reading(&jiff::tz::TimeZone::UTC));
+        .map(|sources: Sources| sources.reading(&TimeZone::UTC, Timestamp::MAX, &Storage::Unknown));
     let _ =
         serde_json::from_slice(bytes).map(|status: Status| format!("{:?}", status.repository()));
     let Ok(snapshot) = Snapshot::parse(bytes) else {
@@ -32,7 +34,9 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     }
     let _ = (snapshot.is_stream(), snapshot.is_first());
     let has_paths = !snapshot.paths.is_empty();
-    let group = Group::of(snapshot);
+    let mut paths = snapshot.paths;
+    paths.sort_unstable();
+    let group = GroupBy::USUAL.group(&snapshot.hostname, &paths, &[]);
     assert!(
         group.to_string().len() < 80,
         "a name is short enough for a phone"

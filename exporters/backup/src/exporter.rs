@@ -15,13 +15,13 @@ use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::source::kernel;
 
-pub use crate::config::Config;
+use crate::config::Config;
 use crate::coverage::Coverage;
 use crate::explain;
-pub use crate::families::TABLE;
+use crate::families::TABLE;
 use crate::model::read_back::Progress;
 use crate::role::{Backup, MOST_TARGETS, TARGETS};
-pub use crate::tools::runs::pings;
+use crate::tools::runs::pings;
 use crate::tools::runs::pings::Pings;
 use crate::tools::zfs::check;
 

@@ -14,7 +14,7 @@ use gjallarhorn_rig::rclone::Rclone;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_role_backup::config::Config;
 use gjallarhorn_role_backup::model::read_back::Wanted;
-use gjallarhorn_role_backup::stores::{self, Access, Store};
+use gjallarhorn_role_backup::stores::{Access, Address, Entry, Store};
 use gjallarhorn_role_backup::tools::Paths;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::secret::SecretFile;
@@ -78,9 +78,14 @@ fn s3(folder: &TempDir, options: &[&str]) -> Rclone {
     .unwrap()
 }
 
+fn store_at(address: &str, access: Access) -> Box<dyn Store> {
+    let address: Address = address.parse().unwrap();
+    address.open("/".as_ref(), access)
+}
+
 fn names(store: &mut dyn Store, folder: &str) -> Vec<(String, u64, Option<i64>)> {
     let entries = store.list(folder, 10).unwrap();
-    let row = |entry: stores::Entry| {
+    let row = |entry: Entry| {
         (
             entry.name,
             entry.size,
@@ -106,9 +111,7 @@ fn a_repository_on_a_rest_server_is_read() {
         "rest:{}/backups/odin",
         server.url.replace("://", "://odin@")
     );
-    let open = |credentials: &str| {
-        stores::open(&address, "/".as_ref(), access(&own, credentials)).unwrap()
-    };
+    let open = |credentials: &str| store_at(&address, access(&own, credentials));
 
     let mut store = open(&format!("RESTIC_REST_PASSWORD={SECRET}"));
     assert_eq!(
@@ -137,12 +140,10 @@ fn a_repository_in_a_bucket_is_read() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     let server = s3(&folder, &[]);
     let open = |path: &str, secret: &str| {
-        stores::open(
+        store_at(
             &format!("s3:{}/{path}", server.url),
-            "/".as_ref(),
             access(&own, &keys(secret)),
         )
-        .unwrap()
     };
 
     let mut store = open("backups/odin", SECRET);
@@ -201,12 +202,7 @@ fn a_private_certificate_is_trusted_with_ca_file() {
             ca_file: Some(ca_file.clone()),
             ..access(&own, &keys(SECRET))
         };
-        stores::open(
-            &format!("s3:{}/backups/odin", server.url),
-            "/".as_ref(),
-            access,
-        )
-        .unwrap()
+        store_at(&format!("s3:{}/backups/odin", server.url), access)
     };
 
     let (server, certificate) = with_tls(&folder, &own, IsCa::Ca(BasicConstraints::Unconstrained));

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use gjallarhorn_text::wildcard::matches;
+
 use super::data::{Data, Originals};
 use super::disks::is_within;
 use super::folders::{Answer, FolderBackup};
@@ -13,7 +15,6 @@ use crate::model::coverage::{Location, Reason};
 use crate::model::original::{Dataset, Usage, Volume};
 use crate::model::read_back::Checked;
 use crate::tools::Tool;
-use crate::tools::zfs::parse::snapshot_name::matches;
 
 /// A dataset counts its metadata too: so many bytes say nothing.
 const METADATA: u64 = 1 << 20;

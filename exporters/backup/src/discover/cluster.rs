@@ -173,7 +173,7 @@ fn of_cronjobs(cronjobs: &[Work]) -> Option<Proposal> {
 /// A target for the claims whose snapshots are taken regularly. No further one is expected after
 /// one before an upgrade.
 fn volume_snapshots(snapshots: &[VolumeSnapshot], now: Timestamp) -> Option<Proposal> {
-    let items = reading(snapshots).items;
+    let items = reading(snapshots, &[]).items;
     let (_, every) = items.values().filter_map(|item| pace(item, now)).max()?;
     let by_hand: Vec<&str> = items
         .iter()

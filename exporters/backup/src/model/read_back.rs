@@ -10,7 +10,6 @@ use super::content::Folders;
 
 /// The folders of the claims and datasets that need a backup.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Wanted {
     /// The name of this machine.
     pub(crate) host: String,
@@ -102,7 +101,6 @@ label_values! {
 
 /// What a source found by reading its backups back.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReadBack {
     pub(crate) progress: Progress,
     /// Why it is not done, and what helps.

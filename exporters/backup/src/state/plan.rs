@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use gjallarhorn_text::wildcard::matches;
 use jiff::Timestamp;
 
 use crate::model::{Expectation, Item, Schedule, Status};
-use crate::tools::zfs::parse::snapshot_name::matches;
 
 /// What is expected of every item of a target.
 #[derive(Clone, Debug)]

@@ -63,32 +63,9 @@ pub trait Store: Send {
     ///
     /// # Errors
     /// As [`Store::get`]; `unsupported` if the store gives only whole files.
-    fn get_range(&mut self, name: &str, _offset: u64, _length: usize) -> Result<Vec<u8>, Failure> {
-        Err(Failure::new(
-            FailureKind::Unsupported,
-            "read a part of",
-            name,
-        ))
-    }
+    fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure>;
 
-    /// The files in the 256 folders below `data`, without the names of those.
-    ///
-    /// # Errors
-    /// As [`Store::list`].
-    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
-        let mut packs = Vec::new();
-        self.each_pack(&mut |pack| {
-            if packs.len() <= limit {
-                packs.push(pack);
-            }
-        })?;
-        if packs.len() > limit {
-            return Err(Failure::new(FailureKind::Oversized, "list", "data"));
-        }
-        Ok(packs)
-    }
-
-    /// Hands over the same files, however many there are.
+    /// Hands over the files in the 256 folders below `data`, without the names of those.
     ///
     /// # Errors
     /// As [`Store::list`].
@@ -105,14 +82,6 @@ pub trait Store: Send {
     fn free_bytes(&mut self) -> Option<u64> {
         None
     }
-}
-
-/// The store of a restic repository. Nothing is read yet.
-///
-/// # Errors
-/// The address is invalid. Use [`Address`] in a configuration, so that the error has a line number.
-pub fn open(repository: &str, root: &Path, access: Access) -> Result<Box<dyn Store>, AddressError> {
-    Ok(repository.parse::<Address>()?.open(root, access))
 }
 
 impl Address {

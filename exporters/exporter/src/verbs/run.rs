@@ -65,7 +65,7 @@ fn start_record(options: &Options, job: &Job) -> Option<OpenRun> {
         ..origin
     };
     let event = Event::of_word(&job.event).unwrap_or(Event::Backup);
-    match history.start_with(event, origin, Timestamp::now()) {
+    match history.start(event, origin, Timestamp::now()) {
         Ok(record) => Some(record),
         Err(error) => {
             let folder = history.folder();

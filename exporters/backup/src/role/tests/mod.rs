@@ -12,6 +12,7 @@ use gjallarhorn_service::testing::Stage;
 
 use super::*;
 use crate::kubernetes::testing::ApiServer;
+use crate::tools::runs::parse::exit_code::Origin;
 use crate::tools::runs::parse::run::Event;
 
 mod size;
@@ -317,7 +318,7 @@ fn a_verification_is_recorded_for_a_target_of_any_kind() {
     let verify = |exit_code, time| {
         let run = History::new(&folder.path().join("state"), "dumps").start(
             Event::Verify,
-            "pg_restore",
+            Origin::of(&["pg_restore".to_owned()]),
             at(time),
         );
         run.unwrap().end(exit_code, at(time + 60)).unwrap();

@@ -74,7 +74,7 @@ impl Source for Kopia {
         let storage = self
             .get(STATUS)
             .map_or(Storage::Unknown, |status| self.storage(&status));
-        let mut reading = sources.reading_at(&TimeZone::system(), now, &storage);
+        let mut reading = sources.reading(&TimeZone::system(), now, &storage);
         let mut before = std::mem::take(&mut self.contents);
         for (name, item) in &mut reading.items {
             if (item.is_runs || !item.backups.is_empty())

@@ -159,7 +159,7 @@ impl Config {
             ));
         }
 
-        let mut reading = installation.reading_with(claims.as_deref().unwrap_or_default());
+        let mut reading = installation.reading(claims.as_deref().unwrap_or_default());
         jobs.add_to_schedules(&mut reading);
 
         let listed = repositories.as_deref().unwrap_or_default();

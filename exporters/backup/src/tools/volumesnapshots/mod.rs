@@ -59,7 +59,7 @@ impl Source for Config {
                 claims::if_allowed(api, selection.namespace).await?,
             ))
         })?;
-        let mut reading = parse::reading_with(&snapshots, claims.as_deref().unwrap_or_default());
+        let mut reading = parse::reading(&snapshots, claims.as_deref().unwrap_or_default());
         reading
             .notes
             .extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));

@@ -46,15 +46,10 @@ struct SnapshotError {
     message: Option<String>,
 }
 
-/// One item for each PersistentVolumeClaim with a snapshot, `namespace/name`.
+/// One item for each PersistentVolumeClaim with a snapshot, `namespace/name`. `claims` are those of
+/// their namespaces; an empty list says nothing.
 #[must_use]
-pub fn reading(snapshots: &[VolumeSnapshot]) -> Reading {
-    reading_with(snapshots, &[])
-}
-
-/// The same, knowing the claims of their namespaces. An empty list says nothing.
-#[must_use]
-pub fn reading_with(snapshots: &[VolumeSnapshot], claims: &[PersistentVolumeClaim]) -> Reading {
+pub fn reading(snapshots: &[VolumeSnapshot], claims: &[PersistentVolumeClaim]) -> Reading {
     let mut by_claim: BTreeMap<String, Vec<&VolumeSnapshot>> = BTreeMap::new();
     for snapshot in snapshots.iter().filter(|snapshot| !snapshot.is_temporary()) {
         let Some(claim) = &snapshot.spec.source.persistent_volume_claim_name else {
@@ -161,7 +156,7 @@ mod tests {
 
     #[test]
     fn only_a_snapshot_that_is_ready_is_a_backup() {
-        let items = reading(&recorded()).items;
+        let items = reading(&recorded(), &[]).items;
         let at = |text: &str| text.parse::<Timestamp>().unwrap();
         let backups = |name: &str| {
             let backups = items[name].backups.iter();
@@ -210,7 +205,7 @@ mod tests {
             ("zfs.csi.openebs.io", Storage::WithOriginal),
             ("driver.longhorn.io", Storage::Unknown),
         ] {
-            let items = reading_with(&recorded(), &[claim("postgres", driver)]).items;
+            let items = reading(&recorded(), &[claim("postgres", driver)]).items;
             let held = Held::Claim {
                 name: "home/postgres".to_owned(),
                 uid: None,
@@ -238,7 +233,7 @@ mod tests {
 
     #[test]
     fn snapshots_are_lost_and_expected_only_while_their_claim_exists() {
-        let known = reading_with(&recorded(), &[claim("postgres", ""), claim("photos", "")]);
+        let known = reading(&recorded(), &[claim("postgres", ""), claim("photos", "")]);
         assert_eq!(
             known.gone,
             Gone::Removed {
@@ -253,7 +248,7 @@ mod tests {
                 .map(|(name, _)| name)
         };
         assert_eq!(extra(known).collect::<Vec<_>>(), ["media/films"]);
-        let unknown = reading(&recorded());
+        let unknown = reading(&recorded(), &[]);
         assert_eq!(
             (unknown.gone.clone(), extra(unknown).count()),
             (Gone::Lost, 0)
@@ -266,7 +261,7 @@ mod tests {
         snapshots[2].metadata.labels.velero_backup_name = Some("nightly-20261218020005".to_owned());
         snapshots[3].metadata.labels.volsync_cleanup = Some("7".to_owned());
         assert_eq!(
-            reading(&snapshots[..4])
+            reading(&snapshots[..4], &[])
                 .items
                 .into_keys()
                 .collect::<Vec<_>>(),

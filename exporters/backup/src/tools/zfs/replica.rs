@@ -4,10 +4,11 @@
 //! made on the copy itself do not count: they would make a dead replication look alive.
 
 use gjallarhorn_service::Failure;
+use gjallarhorn_text::wildcard::matches;
 use gjallarhorn_zfs::source::datasets::{Datasets, List};
 use jiff::{SignedDuration, Timestamp};
 
-use super::parse::snapshot_name::{Series, matches};
+use super::parse::snapshot_name::Series;
 use super::snapshots::{Details, Snapshot, Tally};
 use crate::model::Item;
 

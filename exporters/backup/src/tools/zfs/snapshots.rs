@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use gjallarhorn_service::Failure;
+use gjallarhorn_text::wildcard::matches;
 use gjallarhorn_zfs::parse::listing::Entry;
 use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::source::datasets::{Datasets, List};
 use jiff::Timestamp;
 
 use super::pace::{RECENT, slow_schedule};
-use super::parse::snapshot_name::{Series, matches};
+use super::parse::snapshot_name::Series;
 use crate::model::{Backup, Item, Outcome};
 
 /// Before OpenZFS 2.2 the kernel does not say when snapshots were destroyed. They are listed again

@@ -435,7 +435,7 @@ fn runs(state: &State, root: &Path) -> Option<Prepared> {
             _ => 12,
         };
         history
-            .start(Event::Backup, "rsync", at(time))
+            .start(Event::Backup, Origin::of(&["rsync".to_owned()]), at(time))
             .unwrap()
             .end(exit_code, at(time))
             .unwrap();

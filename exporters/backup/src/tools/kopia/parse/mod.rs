@@ -64,16 +64,10 @@ struct TimeOfDay {
 }
 
 impl Sources {
-    /// One item for each source, `user@host:path`, long after the answer. `zone` is that of the
-    /// server's clock.
+    /// One item for each source, `user@host:path`, of a repository in `storage`. `zone` is that of
+    /// the server's clock.
     #[must_use]
-    pub fn reading(&self, zone: &TimeZone) -> Reading {
-        self.reading_at(zone, Timestamp::MAX, &Storage::Unknown)
-    }
-
-    /// The same at `now`, for a repository in `storage`.
-    #[must_use]
-    pub fn reading_at(&self, zone: &TimeZone, now: Timestamp, storage: &Storage) -> Reading {
+    pub fn reading(&self, zone: &TimeZone, now: Timestamp, storage: &Storage) -> Reading {
         let mut reading = Reading::default();
         for source in &self.sources {
             let Name {

@@ -31,7 +31,7 @@ fn reading(changes: &Value, now: &str) -> Reading {
     let mut source = serde_json::from_slice::<Value>(RECORDED).unwrap()["sources"][0].take();
     merge(&mut source, changes);
     let sources: Sources = serde_json::from_value(json!({"sources": [source]})).unwrap();
-    sources.reading_at(&TimeZone::UTC, at(now), &Storage::Cloud)
+    sources.reading(&TimeZone::UTC, at(now), &Storage::Cloud)
 }
 
 fn item(changes: &Value) -> Item {
@@ -42,7 +42,7 @@ fn item(changes: &Value) -> Item {
 fn each_source_has_its_newest_snapshot_and_its_schedule() {
     let reading = serde_json::from_slice::<Sources>(RECORDED)
         .unwrap()
-        .reading(&TimeZone::UTC);
+        .reading(&TimeZone::UTC, Timestamp::MAX, &Storage::Unknown);
     assert_eq!(reading.left_out, None);
     let item = |path: &str| &reading.items[&format!("root@odin:/srv/{path}")];
     let newest = &item("photos").backups[0];

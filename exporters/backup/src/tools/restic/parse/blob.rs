@@ -19,19 +19,12 @@ pub struct Blob<'a> {
 }
 
 impl<'a> Blob<'a> {
-    /// The blob with these decrypted bytes. The index says whether they are compressed.
+    /// The blob with these decrypted bytes, which may still be arriving. The index says whether
+    /// they are compressed.
     ///
     /// # Errors
     /// `Malformed` of [`Unreadable`].
-    pub fn new(decrypted: &'a [u8], is_compressed: bool) -> Result<Blob<'a>, Unreadable> {
-        Blob::streamed(decrypted, is_compressed)
-    }
-
-    /// The same while they arrive.
-    pub(crate) fn streamed(
-        decrypted: impl Read + 'a,
-        is_compressed: bool,
-    ) -> Result<Blob<'a>, Unreadable> {
+    pub fn new(decrypted: impl Read + 'a, is_compressed: bool) -> Result<Blob<'a>, Unreadable> {
         let content = if is_compressed {
             file::zstd(decrypted)?
         } else {

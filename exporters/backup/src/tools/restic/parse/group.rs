@@ -8,8 +8,6 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use sha2::{Digest as _, Sha256};
 
-use super::snapshot::Snapshot;
-
 /// Longer names are cut: they are labels, and are read on a phone.
 const LONGEST_NAME: usize = 60;
 
@@ -119,33 +117,6 @@ impl fmt::Display for GroupBy {
 }
 
 impl Group {
-    /// The group of a snapshot, by its host and paths.
-    #[must_use]
-    pub fn of(snapshot: Snapshot) -> Group {
-        let Snapshot {
-            hostname: host,
-            mut paths,
-            ..
-        } = snapshot;
-        paths.sort_unstable();
-        paths.dedup();
-        Group {
-            host: Some(host),
-            paths,
-            tags: None,
-        }
-    }
-
-    /// All snapshots of a host.
-    #[must_use]
-    pub fn of_host(host: String) -> Group {
-        Group {
-            host: Some(host),
-            paths: Vec::new(),
-            tags: None,
-        }
-    }
-
     /// The host; empty if any belongs to it.
     #[must_use]
     pub fn host(&self) -> &str {

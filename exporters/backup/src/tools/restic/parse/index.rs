@@ -10,7 +10,6 @@ use super::json::{self, Each, Elements, List, Progress};
 
 /// Where a blob is in its pack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[non_exhaustive]
 pub struct Entry {
     /// The SHA-256 of its content.
     pub id: Id,
@@ -28,7 +27,6 @@ pub struct Entry {
 /// What a blob holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Kind {
     /// A chunk of a file.
     Data,

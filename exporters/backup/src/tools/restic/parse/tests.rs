@@ -245,9 +245,9 @@ fn the_end_of_a_backup_comes_from_its_summary_or_its_file() {
 }
 
 fn group(host: &str, paths: &[&str]) -> Group {
-    let json =
-        serde_json::json!({"time": "2026-12-18T02:00:00Z", "hostname": host, "paths": paths});
-    Group::of(Snapshot::parse(json.to_string().as_bytes()).unwrap())
+    let mut paths: Vec<String> = paths.iter().map(|path| (*path).to_owned()).collect();
+    paths.sort_unstable();
+    GroupBy::USUAL.group(host, &paths, &[])
 }
 
 #[test]
@@ -256,7 +256,7 @@ fn a_group_has_a_name_of_its_own() {
         group("odin", &["/srv", "/home", "/srv"]).to_string(),
         "odin:/home,/srv"
     );
-    assert_eq!(Group::of_host("odin".into()).to_string(), "odin");
+    assert_eq!(group("odin", &[]).to_string(), "odin");
     let long = "/srv/a-folder-with-a-long-name/ünd-another-one/below-it";
     assert_eq!(
         group("odin", &[long, "/x"]).to_string(),
@@ -287,7 +287,7 @@ fn a_group_covers_what_stands_below_its_paths() {
         assert!(!group("pi", paths).covers(&home));
     }
     assert!(group("pc", &["C:\\"]).covers(&group("pc", &["C:\\Users"])));
-    assert!(!home.covers(&Group::of_host("odin".into())));
+    assert!(!home.covers(&group("odin", &[])));
 }
 
 #[test]

@@ -12,7 +12,6 @@ const LONGEST_NAME: usize = 4096;
 
 /// An entry of a folder.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[non_exhaustive]
 pub struct Node {
     /// Its name, which need not be UTF-8.
     #[serde(deserialize_with = "name")]
@@ -32,7 +31,6 @@ pub struct Node {
 /// What an entry of a folder is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Kind {
     /// A regular file.
     File,

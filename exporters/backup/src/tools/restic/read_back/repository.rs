@@ -172,7 +172,7 @@ impl<'m, 's> Repository<'m, 's> {
                 catalog: &self.catalog,
                 damaged: &self.damaged_blobs,
             };
-            let blob = Blob::streamed(&mut stream, place.is_compressed);
+            let blob = Blob::new(&mut stream, place.is_compressed);
             let outcome = blob.and_then(|blob| read(chunks, blob));
             if !stream.verify()? {
                 continue;

@@ -112,27 +112,12 @@ impl History {
         }))
     }
 
-    /// Records that a job has started, whose end this process will see. `program` is the one whose
-    /// exit code it ends with.
+    /// Records that a job has started, whose end this process will see. `origin` says whose exit
+    /// code it ends with.
     ///
     /// # Errors
     /// As the system says.
-    pub fn start(&self, event: Event, program: &str, now: Timestamp) -> io::Result<OpenRun> {
-        self.start_with(
-            event,
-            Origin {
-                program: program.to_owned(),
-                ..Origin::default()
-            },
-            now,
-        )
-    }
-
-    /// The same for a program that may stand behind wrappers.
-    ///
-    /// # Errors
-    /// As the system says.
-    pub fn start_with(&self, event: Event, origin: Origin, now: Timestamp) -> io::Result<OpenRun> {
+    pub fn start(&self, event: Event, origin: Origin, now: Timestamp) -> io::Result<OpenRun> {
         let (started, program) = (Some(utc(now)), origin.program.clone());
         let run = Run {
             event,

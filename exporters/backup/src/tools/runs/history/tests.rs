@@ -6,7 +6,7 @@ fn at(seconds: u64) -> Timestamp {
 
 fn ended(history: &History, event: Event, began: u64, exit_code: i32) {
     history
-        .start(event, "rsync", at(began))
+        .start(event, Origin::of(&["rsync".to_owned()]), at(began))
         .unwrap()
         .end(exit_code, at(began + 5))
         .unwrap();
@@ -17,7 +17,9 @@ fn a_run_is_alive_until_its_process_is_gone() {
     let state = tempfile::tempdir().unwrap();
     let history = History::new(state.path(), "photos");
     assert_eq!(history.read().unwrap(), []);
-    let run = history.start(Event::Backup, "rsync", at(1000)).unwrap();
+    let run = history
+        .start(Event::Backup, Origin::of(&["rsync".to_owned()]), at(1000))
+        .unwrap();
     let [begun] = &history.read().unwrap()[..] else {
         panic!("one run")
     };
@@ -40,7 +42,9 @@ fn the_last_good_run_outlives_any_number_of_bad_ones() {
     ended(&history, Event::Verify, 1000, 0);
     ended(&history, Event::Backup, 1010, 0);
     ended(&history, Event::Backup, 1020, 0);
-    let _running = history.start(Event::Backup, "rsync", at(1030)).unwrap();
+    let _running = history
+        .start(Event::Backup, Origin::of(&["rsync".to_owned()]), at(1030))
+        .unwrap();
     (0..100).for_each(|count| ended(&history, Event::Backup, 2000 + count, 12));
     let entries = history.read().unwrap();
     let starts: Vec<_> = entries

@@ -154,22 +154,6 @@ fn only_command(text: &str, failure: &mut OwnFailure) -> Vec<String> {
     }
 }
 
-/// The name of the program that a command line runs, as [`Origin::of`] finds it.
-#[must_use]
-pub fn program<'a>(words: &'a [&'a str]) -> &'a str {
-    let program = Origin::of(
-        &words
-            .iter()
-            .map(|word| (*word).to_owned())
-            .collect::<Vec<_>>(),
-    )
-    .program;
-    words
-        .iter()
-        .find_map(|word| word.matches(&program).next())
-        .unwrap_or_default()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -246,7 +230,7 @@ mod tests {
         ] {
             assert_eq!(origin(line).program, expected, "{line}");
         }
-        assert_eq!(program(&["sh", "-c", "/usr/bin/rsync -a"]), "rsync");
+        assert_eq!(origin("sh -c '/usr/bin/rsync -a'").program, "rsync");
     }
 
     #[test]

@@ -74,15 +74,10 @@ struct ScheduleStatus {
 }
 
 impl Installation {
-    /// One item for each Schedule, and one for the backups that belong to none.
+    /// One item for each Schedule, and one for the backups that belong to none. `claims` are all
+    /// claims of the cluster; an empty list says nothing.
     #[must_use]
-    pub fn reading(&self) -> Reading {
-        self.reading_with(&[])
-    }
-
-    /// The same, knowing all claims of the cluster. An empty list says nothing.
-    #[must_use]
-    pub fn reading_with(&self, claims: &[PersistentVolumeClaim]) -> Reading {
+    pub fn reading(&self, claims: &[PersistentVolumeClaim]) -> Reading {
         let newest = self.backups.iter().max_by_key(|backup| backup.started());
         let storage = location::storage(
             &self.locations,

@@ -112,14 +112,10 @@ fn begins_like(name: &str, start: &str) -> bool {
     name.len() >= start.len() && name.bytes().zip(start.bytes()).all(is_like)
 }
 
-/// Whether a name matches a pattern in which `*` stands for any text.
-#[must_use]
-pub fn matches(pattern: &str, name: &str) -> bool {
-    gjallarhorn_text::wildcard::matches(pattern, name)
-}
-
 #[cfg(test)]
 mod tests {
+    use gjallarhorn_text::wildcard::matches;
+
     use super::*;
 
     #[test]

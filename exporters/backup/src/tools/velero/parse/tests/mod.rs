@@ -40,7 +40,7 @@ fn at(text: &str) -> Timestamp {
 
 #[test]
 fn each_phase_has_its_outcome() {
-    let reading = installation().reading();
+    let reading = installation().reading(&[]);
     assert_eq!(reading.left_out, None);
     let ended = |name: &str| {
         let backups = reading.items[name].backups.iter();
@@ -93,7 +93,7 @@ fn each_phase_has_its_outcome() {
 
 #[test]
 fn a_schedule_says_when_the_next_one_comes() {
-    let items = installation().reading().items;
+    let items = installation().reading(&[]).items;
     let next = |name: &str| {
         items[name]
             .schedule
@@ -127,7 +127,7 @@ fn a_schedule_says_when_the_next_one_comes() {
 
 #[test]
 fn the_volumes_of_a_backup_are_added_up() {
-    let items = installation().reading().items;
+    let items = installation().reading(&[]).items;
     let numbers = |name: &str| {
         let last = items[name].backups.last().unwrap();
         (last.size, last.added, last.files, last.errors)
@@ -150,7 +150,7 @@ fn the_volumes_of_a_backup_are_added_up() {
         backups,
         ..Installation::default()
     }
-    .reading();
+    .reading(&[]);
     assert!(empty.items[BY_HAND].backups[0].is_empty());
     // Nothing else is there that could be late.
     assert_eq!(
@@ -164,7 +164,7 @@ fn the_volumes_of_a_backup_are_added_up() {
 
 #[test]
 fn an_unavailable_location_is_named_with_its_reason() {
-    let stores = installation().reading().stores;
+    let stores = installation().reading(&[]).stores;
     assert_eq!(stores["offsite"], Ok(()));
     assert!(
         stores["default"]
@@ -179,7 +179,7 @@ fn what_is_not_known_is_reported_and_never_fine() {
     let change = |change: fn(&mut Installation)| {
         let mut installation = installation();
         change(&mut installation);
-        installation.reading()
+        installation.reading(&[])
     };
     let backup =
         change(|installation| installation.backups[1].status.phase = "Archived".to_owned());
@@ -211,7 +211,7 @@ fn what_is_not_known_is_reported_and_never_fine() {
 fn reasons_and_warnings_are_passed_on() {
     let mut installation = installation();
     installation.schedules[7].status.validation_errors = Some(vec!["invalid schedule".to_owned()]);
-    let reading = installation.reading();
+    let reading = installation.reading(&[]);
     let problem = |name: &str| reading.items[name].problem.as_deref();
     assert_eq!(
         (problem("nightly"), problem("media")),

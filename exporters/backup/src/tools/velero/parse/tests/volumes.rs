@@ -97,7 +97,7 @@ impl Nights {
                 all(&[location])
             },
         };
-        installation.reading_with(&all(&self.claims))
+        installation.reading(&all(&self.claims))
     }
 
     fn item(&self) -> Item {
