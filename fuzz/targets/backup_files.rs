@@ -3,19 +3,15 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::dumps::parse::dated_name::DatedName;
-use gjallarhorn_role_backup::dumps::parse::file_name;
-use gjallarhorn_role_backup::dumps::parse::series_name::{SeriesName, dated_folder};
-use gjallarhorn_role_backup::model::schedule::time_zone;
-use gjallarhorn_role_backup::tools::files::parse;
-use gjallarhorn_role_backup::tools::runs::parse::run::Run;
-use gjallarhorn_role_backup::tools::zfs::parse::zfs_mounts;
+use gjallarhorn_role_backup::for_tests::files::{
+    DatedName, SeriesName, canary_time, dated_folder, is_no_backup,
+};
+use gjallarhorn_role_backup::for_tests::runs::Run;
+use gjallarhorn_role_backup::for_tests::{time_zone, zfs};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let _ = parse::time(bytes);
-    let _ = zfs_mounts::mounted(bytes)
-        .chain(zfs_mounts::in_fstab(bytes))
-        .count();
+    let _ = canary_time(bytes);
+    let _ = zfs::mounted(bytes).chain(zfs::in_fstab(bytes)).count();
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;
     };
@@ -29,11 +25,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         );
     }
     let (format, name) = text.split_once('\n').unwrap_or(("%Y-%m-%d", text));
-    let _ = (
-        SeriesName::of(name),
-        dated_folder(name),
-        file_name::is_no_backup(name),
-    );
+    let _ = (SeriesName::of(name), dated_folder(name), is_no_backup(name));
     if let (Ok(format), Ok(zone)) = (DatedName::new(format), time_zone("UTC"))
         && let Some(Some(period)) = format.read(name, &zone)
     {

@@ -2,10 +2,10 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::discover::parse::backup_program::{find, recorded_as, repository};
-use gjallarhorn_role_backup::discover::parse::shell::{Variables, commands};
-use gjallarhorn_role_backup::discover::parse::{calendar, crontab};
-use gjallarhorn_role_backup::tools::runs::parse::exit_code::Origin;
+use gjallarhorn_role_backup::for_tests::discover::{
+    Variables, commands, cron_of_calendar, crontab_lines, find, recorded_as, repository,
+};
+use gjallarhorn_role_backup::runs::Origin;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(text) = std::str::from_utf8(bytes) else {
@@ -21,7 +21,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         let _ = (recorded_as(words), Origin::of(words));
     });
     for has_user in [false, true] {
-        crontab::lines(text, has_user).for_each(drop);
+        crontab_lines(text, has_user).for_each(drop);
     }
-    text.lines().for_each(|line| _ = calendar::cron(line));
+    text.lines().for_each(|line| _ = cron_of_calendar(line));
 });

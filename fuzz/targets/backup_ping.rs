@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::tools::runs::parse::ping::{Ping, Signal};
+use gjallarhorn_role_backup::for_tests::runs::{Ping, Signal};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(text) = std::str::from_utf8(bytes) else {

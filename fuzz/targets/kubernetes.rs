@@ -4,11 +4,11 @@
 
 use std::time::Duration;
 
-use gjallarhorn_role_backup::kubernetes::parse::{claims, kubeconfig, page, refusal};
-use gjallarhorn_role_backup::model::{Expectation, Reading, Schedule, Status};
-use gjallarhorn_role_backup::tools::cronjobs::parse as cronjobs;
-use gjallarhorn_role_backup::tools::velero::parse::Installation;
-use gjallarhorn_role_backup::tools::volumesnapshots::parse as volumesnapshots;
+use gjallarhorn_role_backup::for_tests::kubernetes::{
+    Installation, bound_claims, page, parse_kubeconfig, reading_of_cronjobs, reading_of_snapshots,
+    refusal,
+};
+use gjallarhorn_role_backup::for_tests::{Expectation, Reading, Schedule, Status};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::de::DeserializeOwned;
@@ -21,19 +21,19 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         locations: objects(bytes),
     };
     let listed = objects(bytes);
-    assert!(claims::bound(&listed, &objects(bytes)).len() <= listed.len());
+    assert!(bound_claims(&listed, &objects(bytes)).len() <= listed.len());
     let velero = installation.reading(&listed);
     assert!(
         velero.items.len() <= installation.schedules.len() + 1,
         "one item for each Schedule, and one for the others"
     );
     judge(&velero);
-    judge(&cronjobs::reading(
+    judge(&reading_of_cronjobs(
         &objects(bytes),
         &objects(bytes),
         &TimeZone::UTC,
     ));
-    judge(&volumesnapshots::reading(&objects(bytes), &listed));
+    judge(&reading_of_snapshots(&objects(bytes), &listed));
     if let Ok(text) = std::str::from_utf8(bytes) {
         let zone = TimeZone::UTC;
         let _ = (
@@ -44,7 +44,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     }
     let _ = (
         refusal(bytes),
-        std::str::from_utf8(bytes).map(kubeconfig::parse),
+        std::str::from_utf8(bytes).map(parse_kubeconfig),
     );
 });
 

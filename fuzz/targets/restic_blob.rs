@@ -2,8 +2,7 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::tools::restic::parse::Id;
-use gjallarhorn_role_backup::tools::restic::parse::blob::Blob;
+use gjallarhorn_role_backup::for_tests::restic::{Blob, Id};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let id = Id::of(bytes);

@@ -3,7 +3,7 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::tools::restic::parse::file::{Id, decompress};
+use gjallarhorn_role_backup::for_tests::restic::{Id, decompress};
 
 const LIMIT: usize = 10_000;
 

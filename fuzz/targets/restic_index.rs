@@ -2,11 +2,11 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::tools::restic::parse::index;
+use gjallarhorn_role_backup::for_tests::restic::read_index;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let mut blobs = 0;
-    let _ = index::read(bytes, &mut |_, _| blobs += 1);
+    let _ = read_index(bytes, &mut |_, _| blobs += 1);
     assert!(
         bytes.first() == Some(&2) || blobs * 64 <= bytes.len(),
         "each blob is handed over once"

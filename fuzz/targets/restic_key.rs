@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::tools::restic::parse::KeyFile;
+use gjallarhorn_role_backup::for_tests::restic::KeyFile;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     // Testing a password takes what the file asks for, within limits; so only the form is read

@@ -3,9 +3,9 @@
 
 #![no_main]
 
-use gjallarhorn_role_backup::model::{Excludes, Storage};
-use gjallarhorn_role_backup::tools::kopia::parse::{Sources, Status};
-use gjallarhorn_role_backup::tools::restic::parse::{GroupBy, Lock, Snapshot};
+use gjallarhorn_role_backup::for_tests::kopia::{Sources, Status};
+use gjallarhorn_role_backup::for_tests::restic::{GroupBy, Lock, Snapshot};
+use gjallarhorn_role_backup::for_tests::{Excludes, Storage};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 

@@ -4,7 +4,7 @@
 
 use std::fmt::Write as _;
 
-use gjallarhorn_role_backup::stores::s3::parse::{Page, error_response, page};
+use gjallarhorn_role_backup::for_tests::stores::{Page, error_response, page};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(text) = std::str::from_utf8(bytes) else {

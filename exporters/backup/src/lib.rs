@@ -16,20 +16,33 @@
 //! It reads and changes nothing: no repository is locked, and no request that writes can be built
 //! from this crate.
 
-pub mod config;
-pub mod coverage;
-pub mod discover;
-pub mod dumps;
+mod config;
+mod coverage;
+mod discover;
+mod dumps;
 mod explain;
-pub mod exporter;
-pub mod families;
-pub mod kubernetes;
+mod exporter;
+mod families;
+pub mod for_tests;
+mod kubernetes;
 mod memory;
-pub mod model;
+mod model;
 mod observe;
 mod place;
-pub mod role;
+mod role;
 mod setup;
 mod state;
-pub mod stores;
-pub mod tools;
+mod stores;
+mod tools;
+
+pub use config::Config;
+pub use exporter::{BackupExporter, missing_originals};
+pub use role::NAME;
+pub use tools::SourceConfig;
+
+/// What the verb `run` needs to record a job.
+pub mod runs {
+    pub use crate::tools::runs::history::{History, OpenRun};
+    pub use crate::tools::runs::parse::exit_code::{KNOWN as KNOWN_PROGRAMS, Origin};
+    pub use crate::tools::runs::parse::run::Event;
+}

@@ -12,10 +12,9 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use gjallarhorn_rig::rclone::Rclone;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
-use gjallarhorn_role_backup::config::Config;
-use gjallarhorn_role_backup::model::read_back::Wanted;
-use gjallarhorn_role_backup::stores::{Access, Address, Entry, Store};
-use gjallarhorn_role_backup::tools::Paths;
+use gjallarhorn_role_backup::Config;
+use gjallarhorn_role_backup::for_tests::stores::{Access, Address, Entry, Store};
+use gjallarhorn_role_backup::for_tests::{Paths, Wanted};
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::{FailureKind, bounded};

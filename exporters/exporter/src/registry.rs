@@ -65,7 +65,7 @@ roles! {
     node: gjallarhorn_role_node::exporter::NodeExporter,
     pi: gjallarhorn_role_pi::exporter::PiExporter,
     quorum: gjallarhorn_role_quorum::exporter::QuorumExporter,
-    backup: gjallarhorn_role_backup::exporter::BackupExporter,
+    backup: gjallarhorn_role_backup::BackupExporter,
     house: gjallarhorn_role_house::exporter::HouseExporter,
     smart: gjallarhorn_role_zfs::smart::exporter::SmartExporter,
     host: gjallarhorn_role_node::host::exporter::HostExporter,

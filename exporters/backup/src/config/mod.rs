@@ -11,7 +11,8 @@ use serde::Deserialize;
 
 use crate::model::schedule::{ScheduleError, time_zone};
 use crate::tools::runs::pings;
-pub use crate::tools::target::{Grace, Interval, Runtime, ScheduleKeys, Target};
+pub(crate) use crate::tools::target::Target;
+use crate::tools::target::{Grace, Interval};
 
 /// What a person can set.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
@@ -21,27 +22,27 @@ pub struct Config {
     /// the phone.
     pub targets: BTreeMap<String, Target>,
     /// How often each target is read.
-    pub interval: Span<10, 86_400>,
+    pub(crate) interval: Span<10, 86_400>,
     /// The time from one backup to the next, where neither the target nor its source says more.
-    pub every: Interval,
+    pub(crate) every: Interval,
     /// How much later than usual a backup may be complete before it is overdue; a third of the time
     /// between two backups without it, so that a backup of the night is told in the morning.
-    pub grace: Option<Grace>,
+    pub(crate) grace: Option<Grace>,
     /// The time zone of cron expressions, as in `Europe/Berlin`; that of the machine without it.
-    pub timezone: Option<String>,
+    pub(crate) timezone: Option<String>,
     /// How many fresh copies each asset needs, besides the original.
-    pub copies: u32,
+    pub(crate) copies: u32,
     /// How many of them in another house.
-    pub offsite_copies: u32,
+    pub(crate) offsite_copies: u32,
     /// Which claims and datasets are compared with the backups. With this key the role runs without
     /// targets too.
     #[serde(deserialize_with = "with_defaults")]
     pub coverage: Option<coverage::Config>,
     /// Takes what jobs report over HTTP, in the way of healthchecks.io.
-    pub pings: Option<pings::Config>,
+    pub(crate) pings: Option<pings::Config>,
     /// An item whose last backup was due so long ago is only listed, unless its source still
     /// schedules or attempts it.
-    pub forget_after: Span<3600, 31_536_000>,
+    pub(crate) forget_after: Span<3600, 31_536_000>,
 }
 
 impl Default for Config {
@@ -66,7 +67,7 @@ impl Config {
     ///
     /// # Errors
     /// This machine does not know it.
-    pub fn zone(&self) -> Result<TimeZone, ScheduleError> {
+    pub(crate) fn zone(&self) -> Result<TimeZone, ScheduleError> {
         self.timezone
             .as_deref()
             .map_or_else(|| Ok(TimeZone::system()), time_zone)

@@ -48,7 +48,7 @@ mod tests;
 mod verdict;
 mod wanted;
 
-pub use crate::config::coverage::Config;
+pub(crate) use crate::config::coverage::Config;
 use data::Originals;
 use holdings::{Found, Holder};
 use machine::Machine;
@@ -56,9 +56,9 @@ use verdict::{Judge, Memory, Row};
 use wanted::FirstLists;
 
 /// The source that lists PersistentVolumeClaims.
-pub const CLAIMS: &str = "claims";
+pub(crate) const CLAIMS: &str = "claims";
 /// The source that lists ZFS datasets.
-pub const DATASETS: &str = "datasets";
+pub(crate) const DATASETS: &str = "datasets";
 /// Layout of the state file.
 const VERSION: u32 = 1;
 /// How long a list may take.

@@ -29,7 +29,7 @@ mod covers;
 mod cron_line;
 mod folders;
 mod jobs;
-pub mod parse;
+pub(crate) mod parse;
 mod proposal;
 mod proposals;
 mod script;
@@ -41,7 +41,7 @@ mod zfs;
 use jobs::Job;
 use proposal::Proposal;
 
-pub use section::NewTarget;
+pub(crate) use section::NewTarget;
 
 /// How long all searches together may take.
 const DEADLINE: Duration = Duration::from_secs(30);
@@ -87,13 +87,13 @@ const SEARCHES: [Search; 4] = [
 /// Looks for backups on the machine below `root`, and returns the section of the configuration that
 /// watches those which `config` does not have yet. Blocks for at most half a minute.
 #[must_use]
-pub fn text(config: &Config, root: &Path, state: &Path) -> String {
+pub(crate) fn text(config: &Config, root: &Path, state: &Path) -> String {
     section::text(search(root, state), config)
 }
 
 /// The same, as single targets.
 #[must_use]
-pub fn targets(config: &Config, root: &Path, state: &Path) -> Vec<NewTarget> {
+pub(crate) fn targets(config: &Config, root: &Path, state: &Path) -> Vec<NewTarget> {
     section::compare(search(root, state), config).new
 }
 

@@ -28,15 +28,15 @@ const NOTHING: &str = "\
 
 /// A target that could be added to the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NewTarget {
+pub(crate) struct NewTarget {
     /// Its name.
-    pub name: String,
+    pub(crate) name: String,
     /// What it is, in one sentence.
-    pub about: String,
+    pub(crate) about: String,
     /// Where it is.
-    pub location: String,
+    pub(crate) location: String,
     /// Its lines below `targets:`, indented by four spaces, with comments.
-    pub yaml: String,
+    pub(crate) yaml: String,
 }
 
 /// What was found, compared with the configuration.

@@ -18,7 +18,7 @@ use crate::memory::{dumps_file, warn_unless_stored};
 use crate::model::{Backup, FAST_CLOCK, Item, Outcome, Reading};
 use crate::tools::Paths;
 
-pub mod parse;
+pub(crate) mod parse;
 mod rounds;
 mod series;
 #[cfg(test)]

@@ -25,7 +25,7 @@ pub(crate) const NOT_ALLOWED: &str = "PersistentVolumeClaims may not be listed, 
 ///
 /// # Errors
 /// The cluster cannot be asked, or does not allow it.
-pub fn read(kubeconfig: Option<&SecretFile>) -> Result<Vec<Claim>, Failure> {
+pub(crate) fn read(kubeconfig: Option<&SecretFile>) -> Result<Vec<Claim>, Failure> {
     let all = Selection::default();
     ask(kubeconfig, async |api| {
         Ok(bound(

@@ -13,8 +13,8 @@ use self::parse::{page, refusal};
 use crate::stores::http::failure_kind;
 
 mod access;
-pub mod claims;
-pub mod parse;
+pub(crate) mod claims;
+pub(crate) mod parse;
 #[cfg(test)]
 pub(crate) mod testing;
 #[cfg(test)]

@@ -17,21 +17,21 @@ label_values! {
 
 /// A copy of an asset.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AssetCopy {
+pub(crate) struct AssetCopy {
     /// The target that watches it.
-    pub target: String,
+    pub(crate) target: String,
     /// Where it is.
-    pub place: Place,
+    pub(crate) place: Place,
     /// Whether there is a good backup in it and none is overdue.
-    pub is_fresh: bool,
+    pub(crate) is_fresh: bool,
 }
 
 /// The copies of each asset, by its name.
-pub type Assets = BTreeMap<String, Vec<AssetCopy>>;
+pub(crate) type Assets = BTreeMap<String, Vec<AssetCopy>>;
 
 /// How many fresh copies there are at a place.
 #[must_use]
-pub fn fresh(copies: &[AssetCopy], place: Place) -> usize {
+pub(crate) fn fresh(copies: &[AssetCopy], place: Place) -> usize {
     copies
         .iter()
         .filter(|copy| copy.is_fresh && copy.place == place)
@@ -40,9 +40,9 @@ pub fn fresh(copies: &[AssetCopy], place: Place) -> usize {
 
 /// How many fresh copies each asset needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Needed {
+pub(crate) struct Needed {
     /// In all places together, besides the original.
-    pub copies: u32,
+    pub(crate) copies: u32,
     /// Of these in another house.
-    pub offsite: u32,
+    pub(crate) offsite: u32,
 }

@@ -13,7 +13,7 @@ use super::schedule::Schedule;
 use super::volumes::Volumes;
 
 /// The parts of one backup, by name.
-pub type Parts = BTreeMap<String, Part>;
+pub(crate) type Parts = BTreeMap<String, Part>;
 
 /// A part of a backup.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub struct Part {
     /// Bytes that a restore of it would write.
     pub size: Option<u64>,
     /// Whether [`super::Reading::originals`] has its name for as long as its original exists.
-    pub is_listed: bool,
+    pub(crate) is_listed: bool,
 }
 
 label_values! {
@@ -94,7 +94,7 @@ impl Backup {
 
     /// Whether it can be relied on: it is complete, and there is something in it.
     #[must_use]
-    pub fn is_good(&self) -> bool {
+    pub(crate) fn is_good(&self) -> bool {
         matches!(self.outcome, Outcome::Ok | Outcome::Warning) && !self.is_empty()
     }
 }
@@ -115,38 +115,38 @@ pub struct Item {
     /// configuration gives a schedule.
     pub schedule: Option<Schedule>,
     /// Whether its schedule is switched off in the source.
-    pub paused: bool,
+    pub(crate) paused: bool,
     /// Since when a backup has been running.
     pub running_since: Option<Timestamp>,
     /// When the stored data was last verified.
-    pub verified: Option<Timestamp>,
+    pub(crate) verified: Option<Timestamp>,
     /// Snapshots of the original that a copy does not have yet.
-    pub behind: Option<u64>,
+    pub(crate) behind: Option<u64>,
     /// When the stored data failed its newest verification. `None` if that one was good.
-    pub verify_failed: Option<Timestamp>,
+    pub(crate) verify_failed: Option<Timestamp>,
     /// What went wrong with the newest backup, for `explain`.
     pub problem: Option<String>,
     /// Whether `backups` says nothing of what can be restored: they are the runs of a job, or only
     /// the newest of many files. They are not counted then.
-    pub is_excerpt: bool,
+    pub(crate) is_excerpt: bool,
     /// Whether `backups` are runs that the source forgets in time. A good one counts after it has
     /// left the list.
-    pub is_runs: bool,
+    pub(crate) is_runs: bool,
     /// Whether it lies beside the backups that the target is about, like those that people made by
     /// hand beside a schedule. No further one is expected, whatever the configuration says.
-    pub is_extra: bool,
+    pub(crate) is_extra: bool,
     /// Whether the size of a backup says nothing about the next: it is not compared.
-    pub sizes_vary: bool,
+    pub(crate) sizes_vary: bool,
     /// Whether a newer item may hold all its data, and the source cannot tell. A target that was
     /// read before, and does not know the item, leaves it out: then it was replaced.
-    pub may_be_replaced: bool,
+    pub(crate) may_be_replaced: bool,
     /// The data that its good backups hold, where the source knows it.
     pub contents: Vec<Content>,
 }
 
 /// What it means that an item which was there before is not in a reading.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Gone {
+pub(crate) enum Gone {
     /// Its backups are lost.
     #[default]
     Lost,
@@ -163,35 +163,35 @@ pub struct Reading {
     /// By name. The name is empty where a target has only one.
     pub items: BTreeMap<String, Item>,
     /// Items that exist no more because others hold all that they did: nobody needs to miss them.
-    pub replaced: BTreeSet<String>,
+    pub(crate) replaced: BTreeSet<String>,
     /// Backups that are damaged, and left out of everything else.
     pub unreadable: Option<u64>,
     /// Locks that no running program holds any more: they stop the next backup or its clean-up.
     pub stale_locks: Option<u64>,
     /// Bytes that can still be written where the backups are stored.
-    pub free_bytes: Option<u64>,
+    pub(crate) free_bytes: Option<u64>,
     /// The places that the tool stores backups in, by name, if it says whether it can use them.
     /// `Err` holds its reason why not.
     pub stores: BTreeMap<String, Result<(), String>>,
     /// Why a part of the source is missing here. The rest is shown, and the reading counts as
     /// failed.
-    pub left_out: Option<(FailureKind, String)>,
+    pub(crate) left_out: Option<(FailureKind, String)>,
     /// Why a folder was read only in part: then the newest backup may be missing here.
-    pub incomplete: Option<String>,
+    pub(crate) incomplete: Option<String>,
     /// What it means that an item is not here any more.
-    pub gone: Gone,
+    pub(crate) gone: Gone,
     /// Whether there is nothing at all where the backups should be, as in the mount point of a disk
     /// that is not mounted. If there were backups before, they are not visible, which is no loss.
-    pub is_blank: bool,
+    pub(crate) is_blank: bool,
     /// The names of the originals that exist now, if the source can list them. A part with
     /// [`super::Part::is_listed`] that is not among them was removed on purpose.
-    pub originals: Option<BTreeSet<String>>,
+    pub(crate) originals: Option<BTreeSet<String>>,
     /// What people should know, or change in the configuration, for `explain`.
     pub notes: Vec<String>,
     /// What it shows of single volumes.
-    pub volumes: Volumes,
+    pub(crate) volumes: Volumes,
     /// A part that is left out for lack of a permission, with the command that helps.
-    pub denied: Option<String>,
+    pub(crate) denied: Option<String>,
     /// What was found in the backups, if the source can look into them.
     pub read_back: Option<ReadBack>,
 }
@@ -199,7 +199,7 @@ pub struct Reading {
 impl Reading {
     /// The reading of a target with one sequence of backups.
     #[must_use]
-    pub fn of_one(item: Item) -> Reading {
+    pub(crate) fn of_one(item: Item) -> Reading {
         Reading {
             items: BTreeMap::from([(String::new(), item)]),
             ..Reading::default()

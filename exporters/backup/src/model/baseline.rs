@@ -15,25 +15,25 @@ pub(super) const RECENT: usize = 7;
 /// time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
-pub struct Baseline {
+pub(crate) struct Baseline {
     /// The end of the newest of them, in seconds since 1970.
-    pub at: i64,
+    pub(crate) at: i64,
     /// Bytes.
-    pub size: Option<u64>,
+    pub(crate) size: Option<u64>,
     /// Files.
-    pub files: Option<u64>,
+    pub(crate) files: Option<u64>,
     /// Whether there were two or more. A single one may be a full backup that small incremental
     /// ones follow.
-    pub is_settled: bool,
+    pub(crate) is_settled: bool,
 }
 
 /// What the backups of an item are compared with, besides each other.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     /// From earlier readings.
-    pub remembered: Option<Baseline>,
+    pub(crate) remembered: Option<Baseline>,
     /// Earlier backups are not compared: the data has changed on purpose.
-    pub since: Option<Timestamp>,
+    pub(crate) since: Option<Timestamp>,
 }
 
 impl Baseline {
@@ -77,7 +77,7 @@ impl Comparison {
 
     /// The good ones of some backups, which are given oldest first, and their baseline.
     #[must_use]
-    pub fn good<'a>(&self, backups: &[&'a Backup]) -> (Vec<&'a Backup>, Option<Baseline>) {
+    pub(crate) fn good<'a>(&self, backups: &[&'a Backup]) -> (Vec<&'a Backup>, Option<Baseline>) {
         let remembered = self
             .remembered
             .filter(|old| Some(old.at) >= self.since.map(Timestamp::as_second));

@@ -8,18 +8,18 @@ use super::excludes::Excludes;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Content {
     /// What it is.
-    pub held: Held,
+    pub(crate) held: Held,
     /// The newest moment of it that a restore can bring back.
     pub time: Timestamp,
     /// Whether the newest good backup of the item has it. If not, only older ones do.
-    pub is_current: bool,
+    pub(crate) is_current: bool,
     /// Where that backup is.
-    pub storage: Storage,
+    pub(crate) storage: Storage,
 }
 
 /// Data in a backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Held {
+pub(crate) enum Held {
     /// The data of a PersistentVolumeClaim.
     Claim {
         /// `namespace/name`.
@@ -38,18 +38,18 @@ pub enum Held {
 
 /// Folders that were given to a backup program.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Folders {
+pub(crate) struct Folders {
     /// The host, as the program names it.
-    pub host: String,
+    pub(crate) host: String,
     /// Absolute paths.
-    pub paths: Vec<String>,
+    pub(crate) paths: Vec<String>,
     /// What is known to be left out below them.
-    pub excludes: Excludes,
+    pub(crate) excludes: Excludes,
     /// Whether it went into file systems that are mounted below the paths; `None` if the backup
     /// does not say it.
-    pub crosses_mounts: Option<bool>,
+    pub(crate) crosses_mounts: Option<bool>,
     /// Bytes that a restore would write.
-    pub size: Option<u64>,
+    pub(crate) size: Option<u64>,
 }
 
 /// Where a backup is stored.

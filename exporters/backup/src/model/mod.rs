@@ -1,26 +1,28 @@
 //! Pure: what backups are, when the next one is expected, and what that makes of each item.
 
-pub mod asset;
-pub mod backup;
-pub mod baseline;
-pub mod content;
-pub mod coverage;
-pub mod excludes;
-pub mod original;
-pub mod part;
-pub mod read_back;
-pub mod record;
-pub mod schedule;
-pub mod status;
-pub mod volumes;
+pub(crate) mod asset;
+mod backup;
+mod baseline;
+pub(crate) mod content;
+pub(crate) mod coverage;
+mod excludes;
+pub(crate) mod original;
+pub(crate) mod part;
+pub(crate) mod read_back;
+mod record;
+pub(crate) mod schedule;
+mod status;
+pub(crate) mod volumes;
 
-pub use asset::{AssetCopy, Assets, Needed, Place};
-pub use backup::{Backup, Gone, Item, Outcome, Reading};
-pub use baseline::{Baseline, Comparison};
-pub use content::{Content, Folders, Held, Storage};
+pub(crate) use asset::{AssetCopy, Assets, Needed, Place};
+pub(crate) use backup::Gone;
+pub use backup::{Backup, Item, Outcome, Reading};
+pub(crate) use baseline::Comparison;
+pub use content::Storage;
+pub(crate) use content::{Content, Folders, Held};
 pub use excludes::Excludes;
-pub use part::{Part, PartState, Parts};
-pub use record::{Ended, Record};
+pub(crate) use part::{Part, PartState, Parts};
+pub(crate) use record::{Ended, Record};
 pub use schedule::Schedule;
 pub use status::{Expectation, Status};
 
@@ -30,7 +32,7 @@ pub(crate) const FAST_CLOCK: jiff::SignedDuration = jiff::SignedDuration::from_m
 
 /// The same moment in the model's type, which knows calendars.
 #[must_use]
-pub fn utc(now: gjallarhorn_service::Timestamp) -> jiff::Timestamp {
+pub(crate) fn utc(now: gjallarhorn_service::Timestamp) -> jiff::Timestamp {
     i64::try_from(now.unix.as_secs())
         .ok()
         .and_then(|seconds| jiff::Timestamp::from_second(seconds).ok())

@@ -8,20 +8,20 @@ pub struct Claim {
     /// `namespace/name`.
     pub name: String,
     /// Tells it from an earlier claim of the same name.
-    pub uid: String,
+    pub(crate) uid: String,
     /// When it was created.
-    pub created: Timestamp,
+    pub(crate) created: Timestamp,
     /// Whether an annotation says that it needs no backup.
-    pub is_scratch: bool,
+    pub(crate) is_scratch: bool,
     /// The node that has its data, if that is a single one.
-    pub node: Option<String>,
+    pub(crate) node: Option<String>,
     /// Where its data is.
-    pub volume: Volume,
+    pub(crate) volume: Volume,
 }
 
 /// Where the data of a claim is.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Volume {
+pub(crate) enum Volume {
     /// A `hostPath` volume, with its path. Velero skips these.
     HostPath(String),
     /// A `local` volume, with its path.
@@ -42,29 +42,29 @@ pub enum Volume {
 
 /// A ZFS file system or zvol of this machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Dataset {
+pub(crate) struct Dataset {
     /// Its whole name.
-    pub name: String,
+    pub(crate) name: String,
     /// When it was created.
-    pub created: Timestamp,
+    pub(crate) created: Timestamp,
     /// Whether there is something in it, besides the mount points of other datasets.
-    pub has_data: bool,
+    pub(crate) has_data: bool,
     /// Bytes in it before compression: `logicalreferenced`.
-    pub size: Option<u64>,
+    pub(crate) size: Option<u64>,
     /// Where it is mounted on the host; `None` if it is not.
-    pub mount_point: Option<String>,
+    pub(crate) mount_point: Option<String>,
     /// What a property, or the tool that made it, says about it.
-    pub usage: Usage,
+    pub(crate) usage: Usage,
     /// Whether it has a snapshot.
-    pub has_snapshots: bool,
+    pub(crate) has_snapshots: bool,
     /// Whether there is a sign that it is replicated, such as a snapshot or a bookmark of syncoid
     /// or zrepl.
-    pub is_sent: bool,
+    pub(crate) is_sent: bool,
 }
 
 /// What a dataset is for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Usage {
+pub(crate) enum Usage {
     /// Nothing says that it needs no backup.
     #[default]
     Data,

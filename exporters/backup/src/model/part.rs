@@ -7,7 +7,7 @@ use gjallarhorn_metrics::label_values;
 use serde::{Deserialize, Serialize};
 
 use super::backup::Backup;
-pub use super::backup::{Part, Parts};
+pub(crate) use super::backup::{Part, Parts};
 
 label_values! {
     /// How a part is in the newest good backup.
@@ -24,30 +24,30 @@ label_values! {
 /// What is remembered of a part, also after the backups that held it have expired.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
-pub struct PartRecord {
+pub(crate) struct PartRecord {
     /// The end of the newest good backup that held its data, in seconds since 1970.
-    pub last: i64,
+    pub(crate) last: i64,
     /// Its bytes in that backup.
-    pub size: Option<u64>,
+    pub(crate) size: Option<u64>,
     /// The end of the newest good backup that names it, with or without data.
-    pub named: i64,
+    pub(crate) named: i64,
     /// As [`Part::is_listed`].
-    pub is_listed: bool,
+    pub(crate) is_listed: bool,
 }
 
 /// What is remembered of the parts of an item.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct PartRecords {
+pub(crate) struct PartRecords {
     /// The end of the newest good backup whose parts are known, in seconds since 1970.
-    pub newest: i64,
+    pub(crate) newest: i64,
     /// Every part that had data, by name.
-    pub all: BTreeMap<String, PartRecord>,
+    pub(crate) all: BTreeMap<String, PartRecord>,
 }
 
 impl PartRecords {
     /// Takes over the parts of the good backups that exist now, which are given oldest first.
-    pub fn update<'a>(&mut self, good: impl Iterator<Item = &'a Backup>) {
+    pub(crate) fn update<'a>(&mut self, good: impl Iterator<Item = &'a Backup>) {
         for backup in good {
             let Some(parts) = &backup.parts else { continue };
             let time = backup.finished.as_second();
@@ -72,7 +72,7 @@ impl PartRecords {
     }
 
     /// Every part, and how it is.
-    pub fn states(&self) -> impl Iterator<Item = (&str, &PartRecord, PartState)> {
+    pub(crate) fn states(&self) -> impl Iterator<Item = (&str, &PartRecord, PartState)> {
         self.all.iter().map(|(name, record)| {
             let state = match (record.last >= self.newest, record.named >= self.newest) {
                 (true, _) => PartState::Present,
@@ -85,13 +85,13 @@ impl PartRecords {
 
     /// Whether every part is in the newest good backup.
     #[must_use]
-    pub fn is_whole(&self) -> bool {
+    pub(crate) fn is_whole(&self) -> bool {
         self.all.values().all(|record| record.last >= self.newest)
     }
 
     /// Whether no part is known.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.all.is_empty()
     }
 }

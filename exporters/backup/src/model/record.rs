@@ -13,7 +13,7 @@ use super::status::Status;
 /// Why no further backup of an item is expected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Ended {
+pub(crate) enum Ended {
     /// Its schedule or its original was removed.
     Removed,
     /// The key `retired` names it.
@@ -25,42 +25,42 @@ pub enum Ended {
 /// The part of a [`Status`] that stays true without its source. Times are seconds since 1970.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub struct Record {
+pub(crate) struct Record {
     /// When the item was first expected or seen.
-    pub first_seen: i64,
+    pub(crate) first_seen: i64,
     /// The end of the newest good backup.
-    pub last_success: Option<i64>,
+    pub(crate) last_success: Option<i64>,
     /// The moment that a restore of it brings back.
-    pub last_success_start: Option<i64>,
+    pub(crate) last_success_start: Option<i64>,
     /// When the next one must be complete.
-    pub deadline: i64,
+    pub(crate) deadline: i64,
     /// Seconds from one backup to the next; 0 if none is expected.
-    pub interval: u64,
+    pub(crate) interval: u64,
     /// How often the newest good backup was gone at the next reading.
     #[serde(default)]
-    pub lost: u64,
+    pub(crate) lost: u64,
     /// Since when the source knows nothing of the item any more.
     #[serde(default)]
-    pub absent_since: Option<i64>,
+    pub(crate) absent_since: Option<i64>,
     /// Whether `last_success` passed today's checks of what is good. Version 0.1.0 also took a log
     /// file for a backup.
     #[serde(default)]
-    pub is_checked: bool,
+    pub(crate) is_checked: bool,
     /// Why it is only listed, and not watched any more.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub ended: Option<Ended>,
+    pub(crate) ended: Option<Ended>,
     /// The size of its good backups.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub baseline: Option<Baseline>,
+    pub(crate) baseline: Option<Baseline>,
     /// Its volumes or folders.
     #[serde(default, skip_serializing_if = "PartRecords::is_empty")]
-    pub parts: PartRecords,
+    pub(crate) parts: PartRecords,
 }
 
 impl Record {
     /// An item that was never seen before.
     #[must_use]
-    pub fn new(now: Timestamp) -> Record {
+    pub(crate) fn new(now: Timestamp) -> Record {
         Record {
             first_seen: now.as_second(),
             last_success: None,
@@ -78,20 +78,20 @@ impl Record {
 
     /// Since when backups are expected.
     #[must_use]
-    pub fn since(&self) -> Timestamp {
+    pub(crate) fn since(&self) -> Timestamp {
         Timestamp::from_second(self.first_seen).unwrap_or(Timestamp::UNIX_EPOCH)
     }
 
     /// Whether there should be further backups. Those that people make by hand are also deleted by
     /// hand.
     #[must_use]
-    pub fn is_expected(&self) -> bool {
+    pub(crate) fn is_expected(&self) -> bool {
         self.interval > 0
     }
 
     /// The newest good backup that was ever seen, without its size.
     #[must_use]
-    pub fn last_good(&self) -> Option<Backup> {
+    pub(crate) fn last_good(&self) -> Option<Backup> {
         let time = |seconds: Option<i64>| Timestamp::from_second(seconds?).ok();
         let finished = time(self.last_success)?;
         Some(Backup {
@@ -101,7 +101,7 @@ impl Record {
     }
 
     /// Takes over what a reading showed, at `now`.
-    pub fn update(&mut self, status: &Status, now: Timestamp) {
+    pub(crate) fn update(&mut self, status: &Status, now: Timestamp) {
         self.interval = status.interval.as_secs();
         let last = status.last_good.as_ref();
         let last_success = last.map(|backup| backup.finished.as_second());
@@ -119,7 +119,7 @@ impl Record {
 
     /// The source knows nothing of the item any more, at `now`. The next backup is still expected
     /// at its time.
-    pub fn disappeared(&mut self, now: Timestamp) {
+    pub(crate) fn disappeared(&mut self, now: Timestamp) {
         if self.absent_since.is_none() {
             self.absent_since = Some(now.as_second());
             self.lost += u64::from(self.is_expected() && self.last_success.is_some());
@@ -129,7 +129,7 @@ impl Record {
 
     /// The schedule or the original of the item was removed, at `now`. What it had is remembered in
     /// case it comes back.
-    pub fn removed(&mut self, now: Timestamp) {
+    pub(crate) fn removed(&mut self, now: Timestamp) {
         if self.absent_since.is_none() {
             (self.absent_since, self.ended) =
                 (Some(now.as_second()), self.ended.or(Some(Ended::Removed)));
@@ -138,7 +138,7 @@ impl Record {
 
     /// Whether the last backup was due `forget_after` ago, or the item disappeared so long ago.
     #[must_use]
-    pub fn is_forgotten(&self, forget_after: Duration, now: Timestamp) -> bool {
+    pub(crate) fn is_forgotten(&self, forget_after: Duration, now: Timestamp) -> bool {
         let older = |since: i64, time: Duration| {
             now.as_second().saturating_sub_unsigned(time.as_secs()) > since
         };

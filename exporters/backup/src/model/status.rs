@@ -28,29 +28,29 @@ pub struct Status {
     /// The newest one, good or not.
     pub last: Option<Backup>,
     /// If there is no newer good backup by then, it is overdue.
-    pub deadline: Timestamp,
+    pub(crate) deadline: Timestamp,
     /// The time from one expected backup to the next; 0 if none is expected.
-    pub interval: Duration,
+    pub(crate) interval: Duration,
     /// What the good backups before the newest one were like.
-    pub usual: Usual,
+    pub(crate) usual: Usual,
     /// How many backups there are that something can be restored from, if the source knows all of
     /// them.
     pub count: Option<usize>,
     /// The oldest moment that a restore can bring back, if the source knows all backups.
-    pub oldest: Option<Timestamp>,
+    pub(crate) oldest: Option<Timestamp>,
     /// What later backups are compared with.
-    pub baseline: Option<Baseline>,
+    pub(crate) baseline: Option<Baseline>,
 }
 
 /// Medians over the recent good backups.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Usual {
+pub(crate) struct Usual {
     /// Bytes.
-    pub size: Option<u64>,
+    pub(crate) size: Option<u64>,
     /// Files.
-    pub files: Option<u64>,
+    pub(crate) files: Option<u64>,
     /// From the start to the end.
-    pub duration: Option<Duration>,
+    pub(crate) duration: Option<Duration>,
 }
 
 impl Status {
@@ -63,7 +63,7 @@ impl Status {
     /// The same, comparing them with more than each other. Also returns the good backups, oldest
     /// first.
     #[must_use]
-    pub fn compared<'a>(
+    pub(crate) fn compared<'a>(
         item: &'a Item,
         expected: &Expectation,
         comparison: &Comparison,
@@ -118,7 +118,7 @@ impl Status {
 
     /// The newest backup, if it is not good.
     #[must_use]
-    pub fn last_bad(&self) -> Option<&Backup> {
+    pub(crate) fn last_bad(&self) -> Option<&Backup> {
         if self.last == self.last_good {
             return None;
         }
@@ -127,7 +127,7 @@ impl Status {
 
     /// Whether the newest backup has less than half of what is usual.
     #[must_use]
-    pub fn has_shrunk(&self) -> bool {
+    pub(crate) fn has_shrunk(&self) -> bool {
         let fell = |now: Option<u64>, usual: Option<u64>| {
             now.zip(usual).is_some_and(|(now, usual)| now < usual / 2)
         };

@@ -9,7 +9,7 @@ use super::content::Storage;
 
 /// What one reading says of single volumes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Volumes {
+pub(crate) struct Volumes {
     /// By claim, `namespace/name`: the newest copy in each item, for each uid that the name has
     /// had.
     pub(crate) copies: BTreeMap<String, Vec<VolumeCopy>>,

@@ -34,13 +34,13 @@ mod tests;
 /// The role's name.
 pub const NAME: &str = "backup";
 /// What is known of all targets, made into samples at each scrape.
-pub const TARGETS: &str = "targets";
+pub(crate) const TARGETS: &str = "targets";
 
 /// More targets are not watched.
-pub const MOST_TARGETS: usize = 1000;
+pub(crate) const MOST_TARGETS: usize = 1000;
 
 /// The backup role.
-pub struct Backup {
+pub(crate) struct Backup {
     pub(crate) results: Results,
     pub(crate) targets: Vec<Watched>,
     /// How many copies each asset needs.

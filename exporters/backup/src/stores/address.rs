@@ -134,7 +134,7 @@ impl FromStr for S3Address {
 impl Address {
     /// Where the backups at this address are.
     #[must_use]
-    pub fn storage(&self) -> Storage {
+    pub(crate) fn storage(&self) -> Storage {
         match self {
             Address::Folder(path) => Storage::Folder(path.display().to_string()),
             Address::Rest(rest) => storage_at(&rest.url),
@@ -146,7 +146,7 @@ impl Address {
 impl S3Address {
     /// Where the backups in this bucket are.
     #[must_use]
-    pub fn storage(&self) -> Storage {
+    pub(crate) fn storage(&self) -> Storage {
         storage_at(&self.server)
     }
 

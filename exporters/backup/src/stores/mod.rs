@@ -9,18 +9,19 @@ use nix::sys::statvfs::statvfs;
 
 pub(crate) mod access;
 mod address;
-pub mod entry;
+mod entry;
 #[cfg(test)]
 pub(crate) mod fake;
 pub(crate) mod http;
-pub mod permissions;
+pub(crate) mod permissions;
 pub(crate) mod place;
-pub mod rest;
-pub mod s3;
+mod rest;
+pub(crate) mod s3;
 
 pub use self::entry::Entry;
 pub use access::Access;
-pub use address::{Address, AddressError, RestAddress, S3Address};
+pub use address::Address;
+pub(crate) use address::S3Address;
 
 use rest::Rest;
 use s3::S3;
@@ -132,12 +133,12 @@ fn ranged(response: Response, offset: u64, length: usize, what: &str) -> Result<
 
 /// A folder of this machine.
 #[derive(Debug)]
-pub struct Folder(PathBuf);
+pub(crate) struct Folder(PathBuf);
 
 impl Folder {
     /// The store in this folder.
     #[must_use]
-    pub fn new(path: impl Into<PathBuf>) -> Folder {
+    pub(crate) fn new(path: impl Into<PathBuf>) -> Folder {
         Folder(path.into())
     }
 

@@ -19,16 +19,16 @@ use self::target::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
 use crate::model::read_back::Wanted;
 use crate::model::{Place, Reading};
 
-pub mod cronjobs;
-pub mod files;
-pub mod kopia;
-pub mod restic;
-pub mod runs;
-pub mod s3;
+pub(crate) mod cronjobs;
+pub(crate) mod files;
+pub(crate) mod kopia;
+pub(crate) mod restic;
+pub(crate) mod runs;
+mod s3;
 pub(crate) mod target;
-pub mod velero;
-pub mod volumesnapshots;
-pub mod zfs;
+pub(crate) mod velero;
+pub(crate) mod volumesnapshots;
+pub(crate) mod zfs;
 
 /// A limit for work that ends with a part of its result. Unit tests get a day, so that what they
 /// find does not depend on the speed of their machine.
@@ -130,7 +130,7 @@ macro_rules! kinds {
         pub enum SourceConfig { $($(#[$about])* $variant($config),)+ }
 
         /// Every kind of source.
-        pub const KINDS: &[&str] = &[$(stringify!($key)),+];
+        pub(crate) const KINDS: &[&str] = &[$(stringify!($key)),+];
 
         /// A kind of source. It is stored as its key.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -261,7 +261,7 @@ impl SourceConfig {
 
     /// What people should know about such backups.
     #[must_use]
-    pub fn note(&self) -> Option<String> {
+    pub(crate) fn note(&self) -> Option<String> {
         self.config().note()
     }
 
@@ -286,19 +286,19 @@ impl SourceConfig {
 
     /// How often it is read.
     #[must_use]
-    pub fn interval(&self, configured: Duration) -> Duration {
+    pub(crate) fn interval(&self, configured: Duration) -> Duration {
         self.config().interval(configured)
     }
 
     /// Where the backups are, for people.
     #[must_use]
-    pub fn location(&self) -> String {
+    pub(crate) fn location(&self) -> String {
         self.config().location()
     }
 
     /// How it is known when a backup was made.
     #[must_use]
-    pub fn method(&self) -> Method {
+    pub(crate) fn method(&self) -> Method {
         self.config().method()
     }
 }

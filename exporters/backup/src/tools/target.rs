@@ -11,11 +11,11 @@ use crate::model::schedule::{ScheduleError, time_zone};
 use crate::model::{Place, Schedule};
 
 /// Time between two backups.
-pub type Interval = Span<60, 31_536_000>;
+pub(crate) type Interval = Span<60, 31_536_000>;
 /// How much later than usual a backup may be complete.
-pub type Grace = Span<0, 2_592_000>;
+pub(crate) type Grace = Span<0, 2_592_000>;
 /// How long a backup may run.
-pub type Runtime = Span<60, 2_592_000>;
+pub(crate) type Runtime = Span<60, 2_592_000>;
 
 /// One name, or a list of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
@@ -45,23 +45,23 @@ pub struct Target {
     /// When it is made, if the configuration says so.
     pub schedule: ScheduleKeys,
     /// How much later than usual it may be complete.
-    pub grace: Option<Grace>,
+    pub(crate) grace: Option<Grace>,
     /// What it is a copy of, and where it is.
-    pub asset: Option<(String, Place)>,
+    pub(crate) asset: Option<(String, Place)>,
     /// How long it may run; three times its usual duration and the grace time if nothing is set.
-    pub max_runtime: Option<Runtime>,
+    pub(crate) max_runtime: Option<Runtime>,
     /// Items and parts that are gone for good. `*` stands for any text.
-    pub retired: Vec<String>,
+    pub(crate) retired: Vec<String>,
     /// The day on which much data was removed on purpose. Backups up to its end are not compared
     /// with later ones.
-    pub usual_since: Option<Date>,
+    pub(crate) usual_since: Option<Date>,
     /// The claims and datasets that it holds, where its source cannot tell. `*` stands for any
     /// text.
     pub covers: Vec<String>,
     /// The ZFS pool in which its backups are stored, where its source cannot tell.
-    pub pool: Option<String>,
+    pub(crate) pool: Option<String>,
     /// Whether its backups are in another house.
-    pub is_offsite: bool,
+    pub(crate) is_offsite: bool,
 }
 
 /// The keys `every`, or `cron` with `timezone`.

@@ -1,6 +1,6 @@
 //! What restic leaves out with a pattern, beside what the role says that it leaves out.
 
-use gjallarhorn_role_backup::model::Excludes;
+use gjallarhorn_role_backup::for_tests::Excludes;
 
 use super::*;
 

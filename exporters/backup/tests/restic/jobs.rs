@@ -4,7 +4,8 @@ use std::io::Write as _;
 use std::time::Duration;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use gjallarhorn_role_backup::model::{Expectation, Item, Schedule, Status};
+use gjallarhorn_role_backup::for_tests::restic::Id;
+use gjallarhorn_role_backup::for_tests::{Expectation, Item, Schedule, Status};
 use sha2::{Digest as _, Sha256};
 
 use super::*;
@@ -57,8 +58,7 @@ impl Repository {
         );
         fs::remove_dir_all(self.path("r/keys")).unwrap();
         fs::create_dir(self.path("r/keys")).unwrap();
-        let name =
-            gjallarhorn_role_backup::tools::restic::parse::Id::of(key.as_bytes()).to_string();
+        let name = Id::of(key.as_bytes()).to_string();
         fs::write(self.path("r/keys").join(name), key).unwrap();
     }
 

@@ -15,10 +15,8 @@ use std::time::SystemTime;
 
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
-use gjallarhorn_role_backup::config::Config;
-use gjallarhorn_role_backup::model::read_back::Wanted;
-use gjallarhorn_role_backup::model::{Backup, Outcome, Reading};
-use gjallarhorn_role_backup::tools::Paths;
+use gjallarhorn_role_backup::Config;
+use gjallarhorn_role_backup::for_tests::{Backup, Outcome, Paths, Reading, Wanted};
 use gjallarhorn_service::config::parse;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, bounded};

@@ -4,8 +4,7 @@ use std::ffi::OsString;
 
 use clap::Args;
 use clap::builder::PossibleValuesParser;
-use gjallarhorn_role_backup::tools::runs::parse::exit_code;
-use gjallarhorn_role_backup::tools::runs::parse::run::Event;
+use gjallarhorn_role_backup::runs::{Event, KNOWN_PROGRAMS};
 
 const AFTER_HELP: &str = "\
 Put `run` in front of the backup command, in cron or in a systemd unit. The command keeps its output, its signals and its exit
@@ -35,7 +34,7 @@ pub(crate) struct Job {
     #[arg(long, value_name = "EVENT", default_value = "backup", value_parser = PossibleValuesParser::new(Event::WORDS))]
     pub(crate) event: String,
     /// Program whose exit codes the command uses, if it is a script around that program
-    #[arg(long, value_name = "PROGRAM", value_parser = PossibleValuesParser::new(exit_code::KNOWN))]
+    #[arg(long, value_name = "PROGRAM", value_parser = PossibleValuesParser::new(KNOWN_PROGRAMS))]
     pub(crate) exit_code_of: Option<String>,
     /// The command and its arguments
     #[arg(required = true, trailing_var_arg = true, allow_hyphen_values = true)]

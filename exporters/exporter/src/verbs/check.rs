@@ -36,9 +36,8 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
     for candidate in candidates {
         well &= candidate.found.is_ok() || !candidate.runs();
         let _ = writeln!(text, "{}", discover::line(&candidate));
-        if candidate.kind.name == gjallarhorn_role_backup::role::NAME {
-            for mistake in
-                gjallarhorn_role_backup::exporter::missing_originals(&settings.backup, &paths.root)
+        if candidate.kind.name == gjallarhorn_role_backup::NAME {
+            for mistake in gjallarhorn_role_backup::missing_originals(&settings.backup, &paths.root)
             {
                 well = false;
                 let _ = writeln!(text, "  {mistake}");

@@ -7,10 +7,8 @@ use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::ExitCode;
 
-use gjallarhorn_role_backup::tools::SourceConfig;
-use gjallarhorn_role_backup::tools::runs::history::{History, OpenRun};
-use gjallarhorn_role_backup::tools::runs::parse::exit_code::Origin;
-use gjallarhorn_role_backup::tools::runs::parse::run::Event;
+use gjallarhorn_role_backup::SourceConfig;
+use gjallarhorn_role_backup::runs::{Event, History, OpenRun, Origin};
 use gjallarhorn_service::{Timestamp, text};
 use nix::unistd::{User, geteuid};
 

@@ -145,7 +145,7 @@ fn the_defaults_that_no_schema_states_are_kept() -> Result<()> {
         {
             let changed = match name.as_str() {
                 "router" => changed::<gjallarhorn_router::config::Config>(part),
-                "backup" => changed::<gjallarhorn_role_backup::config::Config>(part),
+                "backup" => changed::<gjallarhorn_role_backup::Config>(part),
                 "house" => changed::<gjallarhorn_role_house::config::Config>(part),
                 "node" => changed::<gjallarhorn_role_node::config::Config>(part),
                 "pi" => changed::<gjallarhorn_role_pi::config::Config>(part),

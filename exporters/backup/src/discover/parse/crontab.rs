@@ -25,7 +25,7 @@ pub fn lines(text: &str, has_user: bool) -> impl Iterator<Item = Line<'_>> {
 
 /// The user in a line of the system that starts a command.
 #[must_use]
-pub fn user(line: &str) -> Option<&str> {
+pub(crate) fn user(line: &str) -> Option<&str> {
     let line = line.trim_start();
     line.split_whitespace()
         .nth(if line.starts_with('@') { 1 } else { 5 })

@@ -1,7 +1,7 @@
 //! Parsers.
 
-pub mod backup_program;
-pub mod calendar;
-pub mod crontab;
-pub mod shell;
-pub mod wrapper;
+pub(crate) mod backup_program;
+pub(crate) mod calendar;
+pub(crate) mod crontab;
+pub(crate) mod shell;
+pub(crate) mod wrapper;

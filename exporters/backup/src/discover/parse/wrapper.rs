@@ -196,22 +196,22 @@ const WRAPPERS: &[Wrapper] = &[
 
 /// What a wrapper starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wrapped<'w> {
+pub(crate) struct Wrapped<'w> {
     /// The command.
-    pub command: Command<'w>,
+    pub(crate) command: Command<'w>,
     /// Its own arguments in front of that, such as the assignments of `env`.
-    pub arguments: &'w [String],
+    pub(crate) arguments: &'w [String],
     /// The name of the image, if it starts a new container.
-    pub image: Option<&'w str>,
+    pub(crate) image: Option<&'w str>,
     /// Whether the command runs in a container or on another host, where paths mean other files.
-    pub is_elsewhere: bool,
+    pub(crate) is_elsewhere: bool,
     /// Whether the wrapper may end with 1 itself.
-    pub failure: OwnFailure,
+    pub(crate) failure: OwnFailure,
 }
 
 /// The command of a wrapper.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Command<'w> {
+pub(crate) enum Command<'w> {
     /// A program and its arguments.
     Words(&'w [String]),
     /// A text for the shell.
@@ -225,7 +225,7 @@ pub(crate) fn has(list: &str, word: &str) -> bool {
 
 /// Whether a program is a wrapper, at least with some arguments.
 #[must_use]
-pub fn is_wrapper(program: &str) -> bool {
+pub(crate) fn is_wrapper(program: &str) -> bool {
     WRAPPERS
         .iter()
         .any(|wrapper| has(wrapper.names, name(program)))
@@ -233,7 +233,7 @@ pub fn is_wrapper(program: &str) -> bool {
 
 /// What a command starts; `None` if its program is no wrapper.
 #[must_use]
-pub fn wrapped(words: &[String]) -> Option<Wrapped<'_>> {
+pub(crate) fn wrapped(words: &[String]) -> Option<Wrapped<'_>> {
     let program = name(words.first()?);
     let wrapper = WRAPPERS
         .iter()
@@ -333,7 +333,7 @@ impl Wrapper {
 
 /// The file name of a program.
 #[must_use]
-pub fn name(word: &str) -> &str {
+pub(crate) fn name(word: &str) -> &str {
     Path::new(word)
         .file_name()
         .and_then(|name| name.to_str())

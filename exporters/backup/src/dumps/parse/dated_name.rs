@@ -59,7 +59,7 @@ impl DatedName {
     /// Whether a file with this format is meant even if it looks like a log or the like: the format
     /// itself says so.
     #[must_use]
-    pub fn is_explicit(&self) -> bool {
+    pub(crate) fn is_explicit(&self) -> bool {
         self.pattern.is_none() || is_no_backup(&self.format)
     }
 

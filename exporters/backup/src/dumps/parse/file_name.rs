@@ -62,7 +62,7 @@ fn ending(name: &str) -> &str {
 
 /// Whether a file is not whole yet, or was left when its program was killed.
 #[must_use]
-pub fn is_unfinished(name: &str) -> bool {
+pub(crate) fn is_unfinished(name: &str) -> bool {
     let last = name.rsplit_once('.').map_or("", |(_, last)| last);
     let is_random = last.len() == 6 && last.bytes().all(|byte| byte.is_ascii_alphanumeric());
     // rsync and mktemp add six letters; rsync also hides the file.
@@ -80,7 +80,7 @@ pub fn is_unfinished(name: &str) -> bool {
 
 /// Whether a file is written beside backups: a log, a lock, a marker, a checksum or a signature.
 #[must_use]
-pub fn is_companion(name: &str) -> bool {
+pub(crate) fn is_companion(name: &str) -> bool {
     let first = name.split('.').next().unwrap_or_default();
     // logrotate adds `-20261218`. The log of a database is data.
     let ending = ending(name).split('-').next().unwrap_or_default();
@@ -99,26 +99,26 @@ pub fn is_no_backup(name: &str) -> bool {
 /// The name of the file that this one is the signature of, if that file exists. Otherwise it is an
 /// encrypted backup.
 #[must_use]
-pub fn signed(name: &str) -> Option<&str> {
+pub(crate) fn signed(name: &str) -> Option<&str> {
     name.strip_suffix(".asc")
 }
 
 /// Whether a file is a dump or an archive.
 #[must_use]
-pub fn is_dump(name: &str) -> bool {
+pub(crate) fn is_dump(name: &str) -> bool {
     name.contains('.') && has(DUMPS, ending(name))
 }
 
 /// Whether a name says that the backup holds only what has changed.
 #[must_use]
-pub fn is_incremental(name: &str) -> bool {
+pub(crate) fn is_incremental(name: &str) -> bool {
     name.split(|letter: char| !letter.is_ascii_alphabetic())
         .any(|word| has(INCREMENTAL, word))
 }
 
 /// Whether a compressed file has exactly the size of one without content.
 #[must_use]
-pub fn holds_nothing(name: &str, size: u64) -> bool {
+pub(crate) fn holds_nothing(name: &str, size: u64) -> bool {
     // `gzip FILE` stores the name and a zero byte too.
     let with_name = name
         .strip_suffix(".gz")

@@ -1,6 +1,6 @@
 //! Parsers.
 
-pub mod dated_name;
-pub mod file_name;
-pub mod name_pattern;
-pub mod series_name;
+pub(crate) mod dated_name;
+pub(crate) mod file_name;
+pub(crate) mod name_pattern;
+pub(crate) mod series_name;

@@ -5,19 +5,19 @@ use gjallarhorn_text::wildcard::{Piece, fields};
 use jiff::fmt::strtime::BrokenDownTime;
 
 /// Letters with which a pattern is more than a text.
-pub const WILDCARDS: [char; 4] = ['*', '?', '[', '{'];
+pub(crate) const WILDCARDS: [char; 4] = ['*', '?', '[', '{'];
 /// Braces may stand for so many patterns.
 const MOST_ALTERNATIVES: usize = 64;
 
 /// A pattern. `*` also stands for `/`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NamePattern(Vec<Vec<Piece>>);
+pub(crate) struct NamePattern(Vec<Vec<Piece>>);
 
 impl NamePattern {
     /// Reads a pattern. A bracket or a brace that is not closed stands for itself, and so does `%`
     /// unless it `has_dates`.
     #[must_use]
-    pub fn new(text: &str, has_dates: bool) -> NamePattern {
+    pub(crate) fn new(text: &str, has_dates: bool) -> NamePattern {
         NamePattern(
             alternatives(text)
                 .iter()
@@ -28,7 +28,7 @@ impl NamePattern {
 
     /// The parts of a date in a name; `None` if it does not match.
     #[must_use]
-    pub fn read(&self, name: &str) -> Option<BrokenDownTime> {
+    pub(crate) fn read(&self, name: &str) -> Option<BrokenDownTime> {
         self.0.iter().find_map(|pieces| {
             let (formats, texts): (Vec<&str>, Vec<&str>) =
                 fields(pieces, name, date_length)?.into_iter().unzip();

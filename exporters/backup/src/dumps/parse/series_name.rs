@@ -17,9 +17,9 @@ const COUNTED: &str = "part v vol";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeriesName {
     /// `shop-*.sql` for `shop-2026-12-18.sql.gz`.
-    pub series: String,
+    pub(crate) series: String,
     /// The date and the time in it, without separators; empty if it has none.
-    pub date: String,
+    pub(crate) date: String,
 }
 
 /// A run of digits or of letters, or an id.

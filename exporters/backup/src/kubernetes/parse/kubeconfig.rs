@@ -15,18 +15,18 @@ use serde::de::IgnoredAny;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cluster {
     /// The address of its API server.
-    pub server: String,
+    pub(crate) server: String,
     /// The certificates (PEM) of the authority that signed the server's.
-    pub authority: Option<Text>,
+    pub(crate) authority: Option<Text>,
     /// A token that is sent with each request.
-    pub token: Option<Text>,
+    pub(crate) token: Option<Text>,
     /// The client certificate and its private key (PEM).
-    pub identity: Option<(Text, Text)>,
+    pub(crate) identity: Option<(Text, Text)>,
 }
 
 /// A text that stands in the kubeconfig itself, or in a file that it names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Text {
+pub(crate) enum Text {
     /// The text.
     Here(Secret),
     /// A path; a relative one starts at the folder of the kubeconfig.

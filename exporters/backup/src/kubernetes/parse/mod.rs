@@ -11,8 +11,8 @@ use serde::{Deserialize, Deserializer};
 use crate::model::schedule::ScheduleError;
 use crate::model::{Reading, Schedule};
 
-pub mod claims;
-pub mod kubeconfig;
+pub(crate) mod claims;
+pub(crate) mod kubeconfig;
 
 /// Longer messages are cut.
 const MESSAGE_CHARACTERS: usize = 300;
@@ -45,78 +45,76 @@ pub struct Metadata {
     pub name: String,
     /// Its namespace.
     #[serde(default)]
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// What tells it from an earlier object of the same name.
     #[serde(default)]
-    pub uid: String,
+    pub(crate) uid: String,
     /// When it was created.
-    pub creation_timestamp: Timestamp,
-    /// Since when it is being deleted.
-    pub deletion_timestamp: Option<Timestamp>,
+    pub(crate) creation_timestamp: Timestamp,
     /// Its annotations.
     #[serde(default)]
-    pub annotations: Annotations,
+    pub(crate) annotations: Annotations,
     /// Its labels.
     #[serde(default)]
-    pub labels: Labels,
+    pub(crate) labels: Labels,
     /// The objects that it was made for.
     #[serde(default)]
-    pub owner_references: Vec<Owner>,
+    pub(crate) owner_references: Vec<Owner>,
 }
 
 impl Metadata {
     /// The name by which it is known in the whole cluster: `namespace/name`.
     #[must_use]
-    pub fn full_name(&self) -> String {
+    pub(crate) fn full_name(&self) -> String {
         format!("{}/{}", self.namespace, self.name)
     }
 }
 
 /// An object that another one was made for.
 #[derive(Clone, Debug, Deserialize)]
-pub struct Owner {
+pub(crate) struct Owner {
     /// Its uid.
-    pub uid: String,
+    pub(crate) uid: String,
     /// Its kind.
     #[serde(default)]
-    pub kind: String,
+    pub(crate) kind: String,
 }
 
 /// The annotations that are used.
 #[derive(Clone, Debug, Default, Deserialize)]
-pub struct Annotations {
+pub(crate) struct Annotations {
     /// Whether a claim or a volume needs a backup.
     #[serde(rename = "gjallarhorn/backup")]
-    pub backup: Option<String>,
+    pub(crate) backup: Option<String>,
     /// The node for which the volume of a claim was made.
     #[serde(rename = "volume.kubernetes.io/selected-node")]
-    pub selected_node: Option<String>,
+    pub(crate) selected_node: Option<String>,
     /// The driver that made the volume of a claim.
     #[serde(rename = "volume.kubernetes.io/storage-provisioner")]
-    pub provisioner: Option<String>,
+    pub(crate) provisioner: Option<String>,
     /// The claim that a PodVolumeBackup is a copy of.
     #[serde(rename = "velero.io/pvc-name")]
-    pub velero_claim: Option<String>,
+    pub(crate) velero_claim: Option<String>,
 }
 
 /// The labels that are used.
 #[derive(Clone, Debug, Default, Deserialize)]
-pub struct Labels {
+pub(crate) struct Labels {
     /// The Schedule that a Backup of Velero was made for.
     #[serde(rename = "velero.io/schedule-name")]
-    pub velero_schedule: Option<String>,
+    pub(crate) velero_schedule: Option<String>,
     /// The uid of the Backup that a volume was copied for.
     #[serde(rename = "velero.io/backup-uid")]
-    pub velero_backup: Option<String>,
+    pub(crate) velero_backup: Option<String>,
     /// The name of the Backup that a volume was copied for, or that a VolumeSnapshot was taken for.
     #[serde(rename = "velero.io/backup-name")]
-    pub velero_backup_name: Option<String>,
+    pub(crate) velero_backup_name: Option<String>,
     /// The uid of the claim that was copied.
     #[serde(rename = "velero.io/pvc-uid")]
-    pub velero_claim: Option<String>,
+    pub(crate) velero_claim: Option<String>,
     /// Set on what VolSync deletes after each run.
     #[serde(rename = "volsync.backube/cleanup")]
-    pub volsync_cleanup: Option<String>,
+    pub(crate) volsync_cleanup: Option<String>,
 }
 
 /// A page of a list of objects.

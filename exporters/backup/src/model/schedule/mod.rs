@@ -91,7 +91,7 @@ impl Schedule {
     /// One schedule of several: the next run is the earliest of theirs. [`Schedule::Unscheduled`]
     /// if there is none.
     #[must_use]
-    pub fn earliest(mut schedules: Vec<Schedule>) -> Schedule {
+    pub(crate) fn earliest(mut schedules: Vec<Schedule>) -> Schedule {
         schedules.retain(|schedule| *schedule != Schedule::Unscheduled);
         match schedules.len() {
             0 | 1 => schedules.pop().unwrap_or(Schedule::Unscheduled),
@@ -124,7 +124,7 @@ impl Schedule {
 
     /// When the run after the one of `last` is expected. `None` if there is none.
     #[must_use]
-    pub fn next_after(&self, last: Timestamp) -> Option<Timestamp> {
+    pub(crate) fn next_after(&self, last: Timestamp) -> Option<Timestamp> {
         match self {
             Schedule::Every(interval) => last.checked_add(*interval).ok(),
             Schedule::Cron(cron, zone) => next_run(
@@ -141,7 +141,7 @@ impl Schedule {
     /// When the last run before `end` was expected to start. `None` for a schedule without fixed
     /// times.
     #[must_use]
-    pub fn last_before(&self, end: Timestamp) -> Option<Timestamp> {
+    pub(crate) fn last_before(&self, end: Timestamp) -> Option<Timestamp> {
         match self {
             Schedule::Every(_) | Schedule::Unscheduled => None,
             Schedule::Several(all) => all.iter().filter_map(|one| one.last_before(end)).max(),
@@ -156,7 +156,7 @@ impl Schedule {
 
     /// The time between the run expected after `last` and the one after that.
     #[must_use]
-    pub fn interval(&self, last: Timestamp) -> Option<Duration> {
+    pub(crate) fn interval(&self, last: Timestamp) -> Option<Duration> {
         match self {
             Schedule::Every(interval) => Some(*interval),
             Schedule::Cron(..) | Schedule::Several(_) => {

@@ -21,7 +21,7 @@ const BODY_LIMIT: usize = 24 << 20;
 
 /// A repository on a REST server.
 #[derive(Debug)]
-pub struct Rest {
+pub(crate) struct Rest {
     address: RestAddress,
     access: Access,
     http: Http,
@@ -37,7 +37,7 @@ struct Listed<'a> {
 impl Rest {
     /// A store at this address. No request is sent yet.
     #[must_use]
-    pub fn new(address: RestAddress, access: Access) -> Rest {
+    pub(crate) fn new(address: RestAddress, access: Access) -> Rest {
         let mut http = Http::new(access.ca_file.clone());
         http.body_limit = BODY_LIMIT;
         Rest {

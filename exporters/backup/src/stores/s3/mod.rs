@@ -16,7 +16,7 @@ use super::{Entry, Store, range, ranged, within};
 use crate::model::utc;
 
 mod advice;
-pub mod parse;
+pub(crate) mod parse;
 mod sign;
 
 use advice::advice;
@@ -40,7 +40,7 @@ struct Selection<'a> {
 
 /// A bucket, or the part of it below a prefix.
 #[derive(Debug)]
-pub struct S3 {
+pub(crate) struct S3 {
     address: S3Address,
     access: Access,
     http: Http,
@@ -49,7 +49,7 @@ pub struct S3 {
 impl S3 {
     /// A store at this address. No request is sent yet.
     #[must_use]
-    pub fn new(address: S3Address, access: Access) -> S3 {
+    pub(crate) fn new(address: S3Address, access: Access) -> S3 {
         let http = Http::new(access.ca_file.clone());
         S3 {
             address,
@@ -63,7 +63,7 @@ impl S3 {
     ///
     /// # Errors
     /// The list cannot be read, or has more than `limit` objects.
-    pub fn objects(
+    pub(crate) fn objects(
         &mut self,
         prefix: &str,
         delimiter: &str,

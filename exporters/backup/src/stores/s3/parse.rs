@@ -27,7 +27,7 @@ pub struct ErrorResponse {
     /// The code, such as `AccessDenied`; empty if there is none.
     pub code: String,
     /// The region that the server expects in signatures.
-    pub region: Option<String>,
+    pub(crate) region: Option<String>,
 }
 
 /// A response that is not a page of a list.
@@ -140,7 +140,7 @@ fn identifier(reader: &mut Reader<&[u8]>, tag: &BytesStart<'_>) -> Option<String
 
 /// Whether a text can be an error code or a region: letters, digits and hyphens.
 #[must_use]
-pub fn is_identifier(text: &str) -> bool {
+pub(crate) fn is_identifier(text: &str) -> bool {
     let is_known = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
     (1..=IDENTIFIER_LENGTH).contains(&text.len()) && text.bytes().all(is_known)
 }

@@ -14,8 +14,8 @@ use crate::kubernetes::{CRONJOBS, JOBS, Selection, ask};
 use crate::model::Reading;
 use crate::model::read_back::Wanted;
 
-pub mod parse;
-pub mod verifications;
+pub(crate) mod parse;
+pub(crate) mod verifications;
 
 /// The key `cronjobs` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]

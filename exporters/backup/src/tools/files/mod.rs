@@ -28,7 +28,7 @@ use crate::stores::permissions;
 mod contents;
 mod folder;
 mod mount;
-pub mod parse;
+pub(crate) mod parse;
 mod tree;
 mod walk;
 
@@ -217,7 +217,7 @@ fn canary(file: &Path) -> Result<Option<Backup>, Failure> {
     let expected = "expected the time, as `date +%s` or `date -Is` writes it";
     let malformed = || Failure::malformed(file).because(expected);
     Ok(Some(Backup::new(
-        parse::time(&bytes).ok_or_else(malformed)?,
+        parse::canary_time(&bytes).ok_or_else(malformed)?,
         Outcome::Ok,
     )))
 }

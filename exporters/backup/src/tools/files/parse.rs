@@ -5,7 +5,7 @@ use jiff::Timestamp;
 /// Reads seconds since 1970 (`date +%s`) or a time with its offset (`date -Is`). `None` if it is
 /// neither.
 #[must_use]
-pub fn time(bytes: &[u8]) -> Option<Timestamp> {
+pub fn canary_time(bytes: &[u8]) -> Option<Timestamp> {
     let text = std::str::from_utf8(bytes).ok()?.trim();
     match text.parse::<i64>() {
         Ok(seconds) => Timestamp::from_second(seconds).ok(),
@@ -26,7 +26,7 @@ mod tests {
             " 2026-12-18T01:30:00Z",
             "2026-12-18 01:30:00Z",
         ] {
-            assert_eq!(time(text.as_bytes()), expected, "{text}");
+            assert_eq!(canary_time(text.as_bytes()), expected, "{text}");
         }
         for text in [
             "",
@@ -37,8 +37,8 @@ mod tests {
             "99999999999999999999",
             "1797557400 x",
         ] {
-            assert_eq!(time(text.as_bytes()), None, "{text}");
+            assert_eq!(canary_time(text.as_bytes()), None, "{text}");
         }
-        assert_eq!(time(b"\xff"), None);
+        assert_eq!(canary_time(b"\xff"), None);
     }
 }

@@ -21,7 +21,7 @@ use crate::stores::access::{Credentials, basic};
 use crate::stores::http::{Http, REDIRECT};
 use crate::stores::place::storage_at;
 
-pub mod parse;
+pub(crate) mod parse;
 
 /// The list of snapshot sources. Only the control user may read it without a login page.
 const SOURCES: &str = "/api/v1/control/sources";

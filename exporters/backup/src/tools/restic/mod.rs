@@ -25,7 +25,7 @@ mod jobs;
 mod keys;
 mod locks;
 mod memory;
-pub mod parse;
+pub(crate) mod parse;
 mod paths;
 mod read_back;
 mod replaced;
@@ -34,7 +34,7 @@ mod tags;
 #[cfg(test)]
 mod tests;
 
-pub use config::Config;
+pub(crate) use config::Config;
 use keys::Keys;
 use locks::Locks;
 use read_back::{Opened, Reader};

@@ -15,9 +15,9 @@ use super::{Open, Paths, Source};
 use crate::model::read_back::Wanted;
 use crate::model::{Backup, Item, Outcome, Reading};
 
-pub mod history;
-pub mod parse;
-pub mod pings;
+pub(crate) mod history;
+pub(crate) mod parse;
+pub(crate) mod pings;
 
 /// The records are a few small files of this machine.
 const INTERVAL: Duration = Duration::from_secs(60);

@@ -38,9 +38,9 @@ const WINDOW: Duration = Duration::from_secs(60);
 /// The key `pings` of the configuration.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Config {
+pub(crate) struct Config {
     /// The file with the secret part of the addresses.
-    pub key_file: SecretFile,
+    pub(crate) key_file: SecretFile,
 }
 
 /// The targets that take pings.

@@ -17,7 +17,7 @@ use crate::model::read_back::{Progress, Wanted};
 use crate::tools::cronjobs::verifications::{OF_VELERO, Verifications};
 
 mod expiry;
-pub mod parse;
+pub(crate) mod parse;
 mod read_back;
 
 pub(crate) const SCHEDULES: Resource = Resource {

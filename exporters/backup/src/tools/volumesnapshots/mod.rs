@@ -12,7 +12,7 @@ use crate::kubernetes::{Resource, Selection, ask};
 use crate::model::Reading;
 use crate::model::read_back::Wanted;
 
-pub mod parse;
+pub(crate) mod parse;
 
 pub(crate) const SNAPSHOTS: Resource = Resource {
     group: "snapshot.storage.k8s.io",

@@ -1,7 +1,7 @@
 //! Which commands make backups, and the repository that a command of restic names.
 
 use super::shell::Variables;
-pub use super::wrapper::name;
+pub(crate) use super::wrapper::name;
 use super::wrapper::{Command, is_wrapper, wrapped};
 
 mod programs;
@@ -42,25 +42,25 @@ pub fn find(mut words: &[String]) -> Option<(&'static str, &[String])> {
 
 /// Whether a program is one of those that can make backups.
 #[must_use]
-pub fn is_known(word: &str) -> bool {
+pub(crate) fn is_known(word: &str) -> bool {
     known(word).is_some()
 }
 
 /// Whether a program that can make backups is mostly used for other things, as tar is.
 #[must_use]
-pub fn is_general(word: &str) -> bool {
+pub(crate) fn is_general(word: &str) -> bool {
     known(word).is_some_and(|program| program.is_general)
 }
 
 /// Whether a program only starts another one.
 #[must_use]
-pub fn is_launcher(word: &str) -> bool {
+pub(crate) fn is_launcher(word: &str) -> bool {
     is_wrapper(word)
 }
 
 /// Whether a text, such as the command of a container, names one of the programs.
 #[must_use]
-pub fn is_named_in(text: &str) -> bool {
+pub(crate) fn is_named_in(text: &str) -> bool {
     let is_of_name =
         |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
     let words: Vec<&str> = text.split(|letter| !is_of_name(letter)).collect();
@@ -80,7 +80,7 @@ pub fn recorded_as(words: &[String]) -> Option<&str> {
 
 /// The value of the first of these options that is there, as `--name value` or `--name=value`.
 #[must_use]
-pub fn option<'w>(words: &'w [String], names: &[&str]) -> Option<&'w str> {
+pub(crate) fn option<'w>(words: &'w [String], names: &[&str]) -> Option<&'w str> {
     words
         .iter()
         .enumerate()
@@ -97,7 +97,7 @@ pub struct Repository {
     /// Its address, without the user and the password that may stand in it.
     pub address: String,
     /// The file with its password.
-    pub password_file: Option<String>,
+    pub(crate) password_file: Option<String>,
 }
 
 /// The repository of a command of restic with these arguments and variables. `None` if its address
@@ -123,7 +123,7 @@ pub fn repository(arguments: &[String], variables: &Variables) -> Option<Reposit
 
 /// The address of the repository as the command has it, perhaps with a password.
 #[must_use]
-pub fn address<'a>(arguments: &'a [String], variables: &'a Variables) -> Option<&'a str> {
+pub(crate) fn address<'a>(arguments: &'a [String], variables: &'a Variables) -> Option<&'a str> {
     option(arguments, &["-r", "--repo"]).or_else(|| variables.get("RESTIC_REPOSITORY"))
 }
 

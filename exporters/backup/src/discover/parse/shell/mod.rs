@@ -32,12 +32,12 @@ impl Variables {
     }
 
     /// Sets a variable.
-    pub fn set(&mut self, name: &str, value: &str) {
+    pub(crate) fn set(&mut self, name: &str, value: &str) {
         self.0.insert(name.to_owned(), value.to_owned());
     }
 
     /// Sets `$0`, `$1` and so on, and `$@`, for a script that is started with these words.
-    pub fn set_arguments(&mut self, words: &[String]) {
+    pub(crate) fn set_arguments(&mut self, words: &[String]) {
         for place in 0..10 {
             self.set(
                 &place.to_string(),
@@ -48,7 +48,7 @@ impl Variables {
     }
 
     /// Sets a variable if `word` is `NAME=value`. Returns whether it is.
-    pub fn assign(&mut self, word: &str) -> bool {
+    pub(crate) fn assign(&mut self, word: &str) -> bool {
         let Some((name, value)) = word.split_once('=').filter(|(name, _)| is_name(name)) else {
             return false;
         };
@@ -72,18 +72,18 @@ pub fn commands(
 
 /// How a text for the shell is built.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Outline {
+pub(crate) struct Outline {
     /// Its commands, without those in `$(…)`.
-    pub commands: Vec<Vec<String>>,
+    pub(crate) commands: Vec<Vec<String>>,
     /// Whether it has a `<` or a `>`.
-    pub has_redirection: bool,
+    pub(crate) has_redirection: bool,
     /// Whether it has more than words and redirections: assignments, keywords, or several commands.
-    pub is_compound: bool,
+    pub(crate) is_compound: bool,
 }
 
 /// The outline of a text.
 #[must_use]
-pub fn outline(text: &str) -> Outline {
+pub(crate) fn outline(text: &str) -> Outline {
     let mut commands = Vec::new();
     let mut each = |words: &[String], _: &mut Variables, is_nested: bool| {
         commands.extend((!is_nested).then(|| words.to_vec()));
@@ -113,7 +113,7 @@ fn without_assignments<'w>(mut words: &'w [String], variables: &mut Variables) -
 
 /// Whether a word is `NAME=value`.
 #[must_use]
-pub fn is_assignment(word: &str) -> bool {
+pub(crate) fn is_assignment(word: &str) -> bool {
     word.split_once('=').is_some_and(|(name, _)| is_name(name))
 }
 

@@ -42,19 +42,19 @@ struct CronJobStatus {
 
 /// A CronJob, to find out whether it makes backups.
 #[derive(Debug, Deserialize)]
-pub struct Work {
+pub(crate) struct Work {
     /// Its name.
-    pub metadata: Name,
+    pub(crate) metadata: Name,
     spec: Value,
 }
 
 /// The name of an object, with all its labels.
 #[derive(Debug, Deserialize)]
-pub struct Name {
+pub(crate) struct Name {
     /// Its name.
-    pub name: String,
+    pub(crate) name: String,
     /// Its namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     #[serde(rename = "creationTimestamp")]
     pub(crate) created: Option<Timestamp>,
     #[serde(default)]
@@ -65,7 +65,7 @@ impl Work {
     /// Whether its name says so, or one of its containers runs a program that makes backups. One
     /// that only verifies them makes none.
     #[must_use]
-    pub fn is_backup(&self) -> bool {
+    pub(crate) fn is_backup(&self) -> bool {
         let mut labels = self.metadata.labels.keys();
         if labels.any(|label| label.starts_with("gjallarhorn/verifies")) {
             return false;
@@ -75,7 +75,7 @@ impl Work {
 
     /// Whether it has this label.
     #[must_use]
-    pub fn has_label(&self, label: &str, value: &str) -> bool {
+    pub(crate) fn has_label(&self, label: &str, value: &str) -> bool {
         self.label(label) == Some(value)
     }
 

@@ -15,7 +15,8 @@ mod status;
 mod tests;
 
 use snapshot::Snapshot;
-pub use status::{Repository, Status};
+pub(crate) use status::Repository;
+pub use status::Status;
 
 /// A running snapshot writes a checkpoint every 45 minutes, and a server looks for those of other
 /// processes every four hours.

@@ -32,7 +32,7 @@ impl Key {
     /// The content of an encrypted file; `None` if it was encrypted with another key, or changed
     /// since.
     #[must_use]
-    pub fn decrypt(&self, encrypted: &[u8]) -> Option<Vec<u8>> {
+    pub(crate) fn decrypt(&self, encrypted: &[u8]) -> Option<Vec<u8>> {
         self.decrypt_in_place(encrypted.to_vec())
     }
 

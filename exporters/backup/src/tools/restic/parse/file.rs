@@ -46,7 +46,7 @@ impl Id {
 
     /// Its first eight bytes, which tell it from all others in a repository.
     #[must_use]
-    pub fn short(&self) -> u64 {
+    pub(crate) fn short(&self) -> u64 {
         self.0
             .first_chunk()
             .map_or(0, |bytes| u64::from_be_bytes(*bytes))
@@ -87,7 +87,7 @@ impl fmt::Debug for Id {
 ///
 /// # Errors
 /// [`Unreadable`].
-pub fn json(id: Id, stored: &[u8], key: &Key, limit: usize) -> Result<Vec<u8>, Unreadable> {
+pub(crate) fn json(id: Id, stored: &[u8], key: &Key, limit: usize) -> Result<Vec<u8>, Unreadable> {
     if Id::of(stored) != id {
         return Err(Unreadable::Damaged);
     }

@@ -20,7 +20,7 @@ pub struct GroupBy {
     /// All paths.
     pub paths: bool,
     /// All tags.
-    pub tags: bool,
+    pub(crate) tags: bool,
 }
 
 /// Snapshots that belong together, by what they have in common.

@@ -12,16 +12,16 @@ use super::json::{self, Each, Elements, List, Progress};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct Entry {
     /// The SHA-256 of its content.
-    pub id: Id,
+    pub(crate) id: Id,
     /// What it holds.
     #[serde(rename = "type")]
     pub kind: Kind,
     /// Its first byte.
-    pub offset: u32,
+    pub(crate) offset: u32,
     /// Its bytes as they are stored.
     pub length: u32,
     /// The bytes of its content; `None` or 0 if it is not compressed.
-    pub uncompressed_length: Option<u32>,
+    pub(crate) uncompressed_length: Option<u32>,
 }
 
 /// What a blob holds.

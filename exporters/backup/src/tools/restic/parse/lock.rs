@@ -19,13 +19,13 @@ pub struct Lock {
     #[serde(deserialize_with = "timestamp")]
     pub time: Timestamp,
     /// Whether nobody else may work in the repository: `prune` and `forget`, but no backup.
-    pub exclusive: bool,
+    pub(crate) exclusive: bool,
     /// The machine of the process.
     #[serde(default)]
     pub hostname: String,
     /// The process.
     #[serde(default)]
-    pub pid: i64,
+    pub(crate) pid: i64,
 }
 
 impl Lock {
@@ -40,6 +40,6 @@ impl Lock {
 
 /// Whether a lock that was written at `time` belongs to no running process any more.
 #[must_use]
-pub fn is_stale(time: Timestamp, now: Timestamp) -> bool {
+pub(crate) fn is_stale(time: Timestamp, now: Timestamp) -> bool {
     now.duration_since(time) > STALE_AFTER.try_into().unwrap_or_default()
 }

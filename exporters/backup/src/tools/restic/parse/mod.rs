@@ -2,16 +2,16 @@
 //! master key, and with it the [`file`]s of snapshots and locks. The [`index`] says where each
 //! [`blob`] is: a [`tree`], or a chunk of a file.
 
-pub mod blob;
-pub mod cipher;
-pub mod file;
-pub mod group;
-pub mod index;
+pub(crate) mod blob;
+mod cipher;
+pub(crate) mod file;
+pub(crate) mod group;
+pub(crate) mod index;
 mod json;
-pub mod key;
-pub mod lock;
-pub mod snapshot;
-pub mod tree;
+mod key;
+pub(crate) mod lock;
+mod snapshot;
+pub(crate) mod tree;
 
 #[cfg(test)]
 pub(crate) mod testing;
@@ -19,9 +19,11 @@ pub(crate) mod testing;
 mod tests;
 
 pub(crate) use cipher::Decryption;
-pub use cipher::Key;
-pub use file::{Id, Unreadable};
-pub use group::{Group, GroupBy};
+pub(crate) use cipher::Key;
+pub use file::Id;
+pub(crate) use file::Unreadable;
+pub(crate) use group::Group;
+pub use group::GroupBy;
 pub use key::KeyFile;
 pub use lock::Lock;
 pub use snapshot::Snapshot;

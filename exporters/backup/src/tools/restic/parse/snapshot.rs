@@ -27,7 +27,7 @@ pub struct Snapshot {
     pub paths: Vec<String>,
     /// What people wrote on it.
     #[serde(default, deserialize_with = "null_as_empty")]
-    pub tags: Vec<String>,
+    pub(crate) tags: Vec<String>,
     /// The patterns of `--exclude`. Restic notes no other option that leaves out files.
     #[serde(default, deserialize_with = "null_as_empty")]
     pub excludes: Vec<String>,
@@ -35,35 +35,35 @@ pub struct Snapshot {
     pub parent: Option<String>,
     /// The snapshot that this one is a copy of: `restic tag`, `rewrite` and `copy` write an old
     /// backup into a new file.
-    pub original: Option<String>,
+    pub(crate) original: Option<String>,
     /// What restic counted.
-    pub summary: Option<Summary>,
+    pub(crate) summary: Option<Summary>,
 }
 
 /// What restic counted during a backup.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
-pub struct Summary {
+pub(crate) struct Summary {
     /// When it started, also if `--time` said something else.
     #[serde(deserialize_with = "some_timestamp")]
-    pub backup_start: Option<Timestamp>,
+    pub(crate) backup_start: Option<Timestamp>,
     /// When it ended.
     #[serde(deserialize_with = "some_timestamp")]
-    pub backup_end: Option<Timestamp>,
+    pub(crate) backup_end: Option<Timestamp>,
     /// Files in the snapshot.
-    pub total_files_processed: Option<u64>,
+    pub(crate) total_files_processed: Option<u64>,
     /// Bytes in the snapshot.
-    pub total_bytes_processed: Option<u64>,
+    pub(crate) total_bytes_processed: Option<u64>,
     /// Bytes that were not in the repository before.
-    pub data_added: Option<u64>,
+    pub(crate) data_added: Option<u64>,
     /// Files that were not in its parent.
-    pub files_new: Option<u64>,
+    pub(crate) files_new: Option<u64>,
     /// Folders that were not in its parent.
-    pub dirs_new: u64,
+    pub(crate) dirs_new: u64,
     /// Folders that differ from those in its parent.
-    pub dirs_changed: u64,
+    pub(crate) dirs_changed: u64,
     /// All other folders.
-    pub dirs_unmodified: u64,
+    pub(crate) dirs_unmodified: u64,
 }
 
 impl Snapshot {

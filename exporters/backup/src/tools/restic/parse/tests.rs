@@ -247,6 +247,7 @@ fn the_end_of_a_backup_comes_from_its_summary_or_its_file() {
 fn group(host: &str, paths: &[&str]) -> Group {
     let mut paths: Vec<String> = paths.iter().map(|path| (*path).to_owned()).collect();
     paths.sort_unstable();
+    paths.dedup();
     GroupBy::USUAL.group(host, &paths, &[])
 }
 

@@ -25,7 +25,7 @@ pub struct Node {
     /// The chunks of a file.
     pub content: Option<Vec<Id>>,
     /// The tree of a folder.
-    pub subtree: Option<Id>,
+    pub(crate) subtree: Option<Id>,
 }
 
 /// What an entry of a folder is.

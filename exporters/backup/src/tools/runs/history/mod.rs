@@ -46,7 +46,7 @@ pub struct Entry {
     /// What was reported.
     pub run: Run,
     /// Whether the process that will report its end is alive.
-    pub is_alive: bool,
+    pub(crate) is_alive: bool,
 }
 
 /// A run that has not ended. Its record is locked until this is dropped, or the process is gone.
@@ -282,7 +282,7 @@ fn create_folder(folder: &Path) -> io::Result<()> {
 /// The name of a target as part of a path or an address: letters, digits, `-` and `_` stay, every
 /// other byte becomes `%` and two digits.
 #[must_use]
-pub fn file_name(target: &str) -> String {
+pub(crate) fn file_name(target: &str) -> String {
     const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
     // No target may have the folder of all.
     if target.is_empty() {

@@ -34,7 +34,7 @@ const AT_ONCE: Duration = Duration::from_secs(1);
 /// ("Return codes", "Message IDs"), GNU tar, rclone, rsnapshot, unison and zip; `Globals.py` of
 /// rdiff-backup 2.2.
 #[must_use]
-pub fn outcome(program: &str, code: i32) -> Outcome {
+pub(crate) fn outcome(program: &str, code: i32) -> Outcome {
     match (program, code) {
         // rclone: there was nothing to copy.
         (_, 0) | ("rclone", 9) => Outcome::Ok,
@@ -56,7 +56,7 @@ pub fn outcome(program: &str, code: i32) -> Outcome {
 
 /// What an exit code means, where its number does not tell people what to look for.
 #[must_use]
-pub fn meaning(program: &str, code: i32) -> Option<&'static str> {
+pub(crate) fn meaning(program: &str, code: i32) -> Option<&'static str> {
     Some(match (program, code) {
         ("borg", 1) => {
             "a file or directory could not be read, or changed while it was read. borg 1.4 tells these apart with \
@@ -122,7 +122,7 @@ impl Origin {
     /// How a backup ended that took so long. tar's warning is 1, and so is a lock that `flock` did
     /// not get.
     #[must_use]
-    pub fn outcome(&self, code: i32, took: Duration) -> Outcome {
+    pub(crate) fn outcome(&self, code: i32, took: Duration) -> Outcome {
         let may_not_have_run = self.failure
             >= if took < AT_ONCE {
                 OwnFailure::AtOnce

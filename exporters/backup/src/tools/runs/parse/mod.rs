@@ -1,5 +1,5 @@
 //! Parsers.
 
-pub mod exit_code;
-pub mod ping;
-pub mod run;
+pub(crate) mod exit_code;
+pub(crate) mod ping;
+pub(crate) mod run;

@@ -31,14 +31,14 @@ pub struct Run {
     /// The program whose exit code it ended with; empty if it is not known.
     pub program: String,
     /// Who reports its end.
-    pub reporter: Reporter,
+    pub(crate) reporter: Reporter,
     /// How it ended, if it did.
     pub end: Option<End>,
 }
 
 /// Who reports the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reporter {
+pub(crate) enum Reporter {
     /// The process that started the job, and holds a lock on the record until the job has ended.
     Wrapper,
     /// Pings, with the id that the job chose for the run; empty if it chose none.
@@ -49,13 +49,13 @@ pub enum Reporter {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct End {
     /// When it ended.
-    pub at: Timestamp,
+    pub(crate) at: Timestamp,
     /// How long it took, by a clock that nobody sets.
-    pub took: Option<Duration>,
+    pub(crate) took: Option<Duration>,
     /// The exit code of its program, if there was one.
     pub exit_code: Option<i32>,
     /// What that means.
-    pub outcome: Outcome,
+    pub(crate) outcome: Outcome,
 }
 
 impl Run {
@@ -145,7 +145,7 @@ impl Run {
 impl End {
     /// Whether what the run made can be relied on.
     #[must_use]
-    pub fn is_good(&self) -> bool {
+    pub(crate) fn is_good(&self) -> bool {
         matches!(self.outcome, Outcome::Ok | Outcome::Warning)
     }
 
@@ -174,7 +174,7 @@ impl End {
 
     /// The last lines of the record.
     #[must_use]
-    pub fn last_lines(&self) -> String {
+    pub(crate) fn last_lines(&self) -> String {
         let mut text = format!("ended: {:.0}\n", self.at);
         if let Some(took) = self.took {
             let _ = writeln!(text, "seconds: {}", took.as_secs());

@@ -28,12 +28,12 @@ mod repository;
 mod tests;
 mod volume;
 
-pub use backup::Backup;
+pub(crate) use backup::Backup;
 use backup::{Run, Stage};
 use history::{History, SNAPSHOTS};
-pub use location::Location;
+pub(crate) use location::Location;
 pub(crate) use repository::Repository;
-pub use volume::Volume;
+pub(crate) use volume::Volume;
 
 /// The item of backups that belong to no Schedule.
 const BY_HAND: &str = "none";

@@ -23,15 +23,15 @@ mod tests;
 
 /// The datasets of this machine.
 #[derive(Debug, Default)]
-pub struct Listed {
+pub(crate) struct Listed {
     /// Those of the pools that can be read.
-    pub datasets: Vec<Dataset>,
+    pub(crate) datasets: Vec<Dataset>,
     /// The imported pools that cannot be read, each with the reason.
-    pub unreadable: Vec<(String, Failure)>,
+    pub(crate) unreadable: Vec<(String, Failure)>,
 }
 
 /// Lists the datasets. Of one that has not changed, only the properties are read again.
-pub struct Lister {
+pub(crate) struct Lister {
     /// Or why the kernel cannot be asked.
     datasets: Result<Datasets, Failure>,
     surveys: BTreeMap<String, Survey>,
@@ -47,7 +47,7 @@ impl fmt::Debug for Lister {
 impl Lister {
     /// Reads nothing yet. `None` on a machine without ZFS.
     #[must_use]
-    pub fn open(paths: &Paths) -> Option<Lister> {
+    pub(crate) fn open(paths: &Paths) -> Option<Lister> {
         // At boot the module may be loaded after the exporter has started.
         let is_installed = ["usr/sbin/zfs", "sbin/zfs"]
             .iter()
@@ -68,7 +68,7 @@ impl Lister {
     ///
     /// # Errors
     /// The kernel cannot be asked.
-    pub fn read(&mut self) -> Result<Listed, Failure> {
+    pub(crate) fn read(&mut self) -> Result<Listed, Failure> {
         self.read_at(utc(gjallarhorn_service::Timestamp::now()))
     }
 

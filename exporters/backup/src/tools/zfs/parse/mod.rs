@@ -1,4 +1,4 @@
 //! Parsers.
 
-pub mod snapshot_name;
-pub mod zfs_mounts;
+pub(crate) mod snapshot_name;
+pub(crate) mod zfs_mounts;

@@ -6,7 +6,7 @@ use crate::model::Schedule;
 
 /// Snapshots that one tool makes at one pace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Series {
+pub(crate) enum Series {
     /// The name says how often: `hourly`. The time is that from one to the next, in seconds.
     Paced(&'static str, u64),
     /// The name is that of a tool, which makes them as often as it was told to.
@@ -45,10 +45,10 @@ const DATE_DIGITS: usize = 8;
 impl Series {
     /// The snapshots that syncoid makes in order to send them. It keeps only the newest one for
     /// each copy.
-    pub const SYNCOID: Series = Series::Tool("syncoid");
+    pub(crate) const SYNCOID: Series = Series::Tool("syncoid");
 
     /// The labels of all series that are made regularly.
-    pub fn labels() -> impl Iterator<Item = &'static str> {
+    pub(crate) fn labels() -> impl Iterator<Item = &'static str> {
         let known = PACES
             .iter()
             .map(|(_, series)| series.label())
@@ -58,7 +58,7 @@ impl Series {
 
     /// The series to which a snapshot of this name belongs (without the dataset and the `@`).
     #[must_use]
-    pub fn of(name: &str) -> Series {
+    pub(crate) fn of(name: &str) -> Series {
         let has_date = name.bytes().filter(u8::is_ascii_digit).count() >= DATE_DIGITS;
         let mut words = name.split(|letter: char| !letter.is_ascii_alphabetic());
         let pace = words.find_map(|word| PACES.iter().find(|(pace, _)| *pace == word));
@@ -74,7 +74,7 @@ impl Series {
 
     /// Its name for people; empty if it is the only one.
     #[must_use]
-    pub fn label(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Series::Paced(label, _) | Series::Tool(label) => label,
             Series::Chosen => "",
@@ -84,7 +84,7 @@ impl Series {
 
     /// When the next one is expected, if the name says it.
     #[must_use]
-    pub fn schedule(self) -> Option<Schedule> {
+    pub(crate) fn schedule(self) -> Option<Schedule> {
         match self {
             Series::Paced(_, seconds) => Some(Schedule::Every(Duration::from_secs(seconds))),
             Series::Tool(_) | Series::Chosen => None,
@@ -96,7 +96,7 @@ impl Series {
 /// Whether a snapshot was made in order to be sent: by syncoid, znapzend, or the replication of
 /// Proxmox.
 #[must_use]
-pub fn is_for_sending(name: &str) -> bool {
+pub(crate) fn is_for_sending(name: &str) -> bool {
     matches!(Series::of(name), Series::Tool("syncoid" | "znapzend"))
         || name.starts_with("__replicate_")
 }
