@@ -1,19 +1,22 @@
 //! The backup role: when each backup of the house was last good, and when the next one is due.
 //!
-//! - [`families`]: the table of everything it can say. Start here.
-//! - [`model`]: pure; what a backup is, its schedule and its deadline, whatever the tool that made
-//!   it.
-//! - [`source`]: one module for each kind of source: what it reads, and where.
-//! - [`parse`]: pure, from bytes to backups.
-//! - [`history`]: what jobs report of their runs, through the verb `run` or by [`pings`]. Only this
-//!   part writes, and only into our own state folder.
-//! - `observe`: pure, from the model to samples. `explain`: to words.
-//! - [`coverage`]: which claims and datasets have a copy on other disks.
-//! - [`discover`]: looks for backups on a machine that are not watched yet.
-//! - [`role`]: the wiring: one poll for each target. [`exporter`]: what the binary needs to know of
-//!   the role.
+//! A backup takes this way to the page, and `role` leads it there:
 //!
-//! It reads and changes nothing: no repository is locked, and no request that writes can be built
+//! 1. `tools` has one folder for each kind of backup. Its source makes a reading. A new kind begins
+//!    there.
+//! 2. `model` and `state` judge the reading, whatever the tool. `memory` keeps the result over a
+//!    restart.
+//! 3. `coverage` finds the claims and datasets that have no copy on other disks.
+//! 4. `observe` makes the samples that `families` lists, and `explain` the words.
+//!
+//! Several tools share `stores` (folders, REST servers and buckets), `kubernetes` (the client) and
+//! `dumps` (series of dated files). `discover` looks for backups that are not watched yet, and
+//! `setup` adds them to `config`. `exporter` is what the program knows of the role.
+//!
+//! A module called `parse` is pure: it knows no file, clock, socket or environment. `clippy.toml`
+//! refuses the usual calls, and this crate makes no exception.
+//!
+//! The role changes no backup: no repository is locked, and no request that writes can be built
 //! from this crate.
 
 mod config;

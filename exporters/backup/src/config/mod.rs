@@ -1,4 +1,7 @@
 //! The section `backup:` of the configuration file.
+//!
+//! The keys of a target are in [`crate::tools`]: each kind has its own, and `kinds!` lists the
+//! rest.
 
 pub(crate) mod coverage;
 

@@ -7,6 +7,9 @@
 //!   the backups.
 //! - `verdict`: the state of each. `proven`: what reading back has shown. `outlook`: what is about
 //!   to expire. `report`: as samples and as a table.
+//!
+//! `verdict` says why a claim or dataset counts as covered, `stores` when a copy is on other disks,
+//! and `proven` when a claim has lost most of its copy.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;

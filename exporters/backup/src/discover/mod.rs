@@ -2,7 +2,7 @@
 //! configuration that watches them.
 //!
 //! - [`jobs`]: timers of systemd and lines of cron that make backups. [`script`]: what their
-//!   commands do.
+//!   commands do. [`parse`]: the syntax of all three.
 //! - [`folders`]: restic repositories. [`zfs`]: datasets of ZFS with snapshots. [`cluster`]:
 //!   backups of Kubernetes.
 //! - [`proposals`]: the targets for jobs and repositories. [`section`]: the text.

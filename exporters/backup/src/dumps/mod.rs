@@ -3,6 +3,8 @@
 //! Files whose names differ only in a date are a series. [`series`] finds those that come
 //! regularly, [`rounds`] makes backups of them, and [`writing`] leaves out what is still being
 //! written.
+//!
+//! The tools `files` and `s3` share this. [`parse`] reads the names.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

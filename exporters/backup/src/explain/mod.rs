@@ -1,5 +1,7 @@
 //! What is known of every backup, in words: first what needs somebody, then the details in the same
 //! order.
+//!
+//! Start at [`text`].
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -1,4 +1,7 @@
 //! A client for the API of Kubernetes that can do one thing: list objects, page by page.
+//!
+//! Velero, CronJobs, volume snapshots, the coverage and `discover` share it. Start at [`ask`].
+//! [`claims`] lists the volumes, and [`parse`] has what all objects share.
 
 use std::time::Duration;
 

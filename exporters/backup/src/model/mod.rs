@@ -1,4 +1,8 @@
 //! Pure: what backups are, when the next one is expected, and what that makes of each item.
+//!
+//! Start at [`Reading`], which every source returns. [`Status`] says when a backup is good, and
+//! when the next is overdue. Whether one is lost or only not visible is decided in
+//! [`crate::state`].
 
 pub(crate) mod asset;
 mod backup;

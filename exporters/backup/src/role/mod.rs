@@ -3,6 +3,8 @@
 //! Each target is read by a poll of its own, so that a NAS that does not answer delays only its own
 //! backups. What was read is kept in memory, and the page is made of it at each scrape: when a
 //! backup was made stays true while its source is away.
+//!
+//! Start at [`Backup::read`].
 
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};

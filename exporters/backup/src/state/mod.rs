@@ -2,6 +2,8 @@
 //!
 //! An item that a reading lacks is in one of three states: not visible (nothing changes), removed
 //! on purpose, or lost.
+//!
+//! Start at [`TargetState::read`].
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,8 @@
 //! Where a repository is stored: in a folder of this machine, on a REST server, or in an S3 bucket.
+//!
+//! Start at [`Store`]; an [`Address`] opens one. restic reads through it, and the tool `s3` lists
+//! its bucket with it. kopia shares [`http`] and [`access`]. [`permissions`] has the advice for a
+//! folder that may not be read.
 
 use std::path::{Path, PathBuf};
 

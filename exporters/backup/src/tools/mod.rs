@@ -1,6 +1,16 @@
-//! Where backups are read from. A new kind needs a module with a `Config`, and a line in `kinds!`
-//! below. The compiler then asks what it means for the coverage. That line also adds a variant to
-//! the released `SourceConfig`, which must first move to a module `compat`.
+//! One folder for each kind of backup, named as its key in a target. Each has its configuration,
+//! its [`Source`], its parsers in `parse`, and its tests. [`target`] has the keys that all kinds
+//! share.
+//!
+//! To add a kind:
+//!
+//! 1. Copy `volumesnapshots`, which is the smallest, or `kopia` for a server. Its `Config`
+//!    implements [`Open`], and its [`Source`] returns a [`Reading`].
+//! 2. Add its `mod` and a line in `kinds!` below. The compiler then asks what it means for
+//!    `coverage`.
+//! 3. Add it to `role/tests/states/sources.rs`, which reads every kind in every state. Give its
+//!    parser to a fuzzer through `for_tests.rs`.
+//! 4. Describe it in `docs/backup/targets.md`, and run `cargo xtask generate`.
 //!
 //! Nothing here can change a backup: a [`Source`] only reads.
 

@@ -1,4 +1,8 @@
-//! Parsers.
+//! Pure: when jobs run, and what their commands do.
+//!
+//! [`crontab`] and [`calendar`] read the times of cron and systemd. [`shell`] splits a script into
+//! commands, [`wrapper`] looks behind programs such as `nice`, and [`backup_program`] knows those
+//! that make backups. The tools `runs` and `cronjobs` read commands with these three too.
 
 pub(crate) mod backup_program;
 pub(crate) mod calendar;

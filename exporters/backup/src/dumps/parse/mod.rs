@@ -1,4 +1,5 @@
-//! Parsers.
+//! Pure: what a name says. [`file_name`]: whether it is a backup. [`series_name`]: which job made
+//! it. [`dated_name`] and [`name_pattern`]: the patterns of the configuration.
 
 pub(crate) mod dated_name;
 pub(crate) mod file_name;

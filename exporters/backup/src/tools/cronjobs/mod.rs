@@ -1,5 +1,8 @@
 //! CronJobs of a cluster that make backups: whether their Jobs succeed. What they store is not
 //! looked at.
+//!
+//! This file lists the objects, and [`parse`] makes a reading of them. [`verifications`] are
+//! CronJobs that test backups, also those of Velero.
 
 use gjallarhorn_service::Failure;
 use gjallarhorn_service::secret::SecretFile;

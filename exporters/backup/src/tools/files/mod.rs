@@ -5,6 +5,9 @@
 //!   how old the copied data is,
 //! - the files of a folder (`newest-in`), each of them a backup, or all of them together the copy
 //!   of a tree.
+//!
+//! This file reads markers and canaries, [`folder`] and [`tree`] the rest. Which files are one
+//! backup is decided in [`crate::dumps`].
 
 use std::fs::{self, Metadata};
 use std::os::unix::fs::MetadataExt as _;

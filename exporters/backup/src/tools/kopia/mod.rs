@@ -1,4 +1,6 @@
 //! Snapshots of kopia, as a kopia server describes them. The repository itself is not read.
+//!
+//! This file asks the server, and [`parse`] makes a reading of its answers.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

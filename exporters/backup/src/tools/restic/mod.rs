@@ -3,6 +3,8 @@
 //! With the password every snapshot says what it holds; each is read once ([`snapshots`]), and
 //! [`items`] makes a reading of them. Without it there are only the times of files. [`locks`] show
 //! what is running. [`read_back`] looks into the newest snapshots.
+//!
+//! [`config`] is the key `restic` of a target, and [`parse`] knows the format of the files.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,8 @@
 //! What a job reports of itself: through `gjallarhorn-exporter run`, or by pings. For tools that
 //! leave no trace of their own.
+//!
+//! The verb and the [`pings`] write a record of each run into the [`history`]. This file makes a
+//! reading of the records.
 
 use std::time::Duration;
 

@@ -1,5 +1,8 @@
 //! Dumps and copies in an S3 bucket: each object that a job uploads is a backup, or each dated
 //! folder.
+//!
+//! This file lists the bucket with [`crate::stores::s3`], and [`objects`] chooses the backups.
+//! Which of them belong together is decided in [`crate::dumps`].
 
 use std::path::PathBuf;
 use std::time::Duration;

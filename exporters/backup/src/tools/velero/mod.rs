@@ -1,4 +1,8 @@
 //! Velero, as its objects in the cluster describe it. Nothing is read from its storage.
+//!
+//! This file lists the objects, and [`parse`] makes a reading of them. [`expiry`] tells expired
+//! Backups from deleted ones. The chart's `files/velero-verify.sh` reads the repositories back, and
+//! [`read_back`] takes its results.
 
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::state::StateFile;

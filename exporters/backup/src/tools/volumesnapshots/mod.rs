@@ -1,4 +1,6 @@
 //! VolumeSnapshots of a cluster: when the last one of each volume was taken.
+//!
+//! This file lists the objects, and [`parse`] makes a reading of them.
 
 use gjallarhorn_service::Failure;
 use gjallarhorn_service::secret::SecretFile;

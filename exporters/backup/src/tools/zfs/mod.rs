@@ -12,6 +12,7 @@
 //!   use them too.
 //! - [`child`]: the child process that asks the kernel, shared by all. [`check`]: what the verb
 //!   `check` asks it.
+//! - [`datasets`]: the list of all datasets, for the coverage. [`parse`]: names and mount tables.
 
 use schemars::JsonSchema;
 use serde::Deserialize;

@@ -3,6 +3,9 @@
 //!
 //! This file decides when. [`subject`] says what is looked for, [`examine`] does it with a
 //! [`search`] of each snapshot, and [`proof`] keeps the result.
+//!
+//! [`walk`] decides whether a snapshot contains a directory, and [`search`] lets a walk go on
+//! later.
 
 use std::collections::BTreeMap;
 
