@@ -51,7 +51,7 @@ mod tests;
 mod verdict;
 mod wanted;
 
-pub(crate) use crate::config::coverage::Config;
+use crate::config::coverage::Config;
 use data::Originals;
 use holdings::{Found, Holder};
 use machine::Machine;

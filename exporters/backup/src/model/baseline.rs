@@ -5,8 +5,7 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::backup::Backup;
-use super::part::Part;
+use super::backup::{Backup, Part};
 
 /// So many good backups say what is usual.
 pub(super) const RECENT: usize = 7;

@@ -19,13 +19,13 @@ mod status;
 pub(crate) mod volumes;
 
 pub(crate) use asset::{AssetCopy, Assets, Needed, Place};
-pub(crate) use backup::Gone;
 pub use backup::{Backup, Item, Outcome, Reading};
+pub(crate) use backup::{Gone, Part, Parts};
 pub(crate) use baseline::Comparison;
 pub use content::Storage;
 pub(crate) use content::{Content, Folders, Held};
 pub use excludes::Excludes;
-pub(crate) use part::{Part, PartState, Parts};
+pub(crate) use part::PartState;
 pub(crate) use record::{Ended, Record};
 pub use schedule::Schedule;
 pub use status::{Expectation, Status};

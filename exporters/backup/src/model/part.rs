@@ -7,7 +7,7 @@ use gjallarhorn_metrics::label_values;
 use serde::{Deserialize, Serialize};
 
 use super::backup::Backup;
-pub(crate) use super::backup::{Part, Parts};
+use super::backup::{Part, Parts};
 
 label_values! {
     /// How a part is in the newest good backup.

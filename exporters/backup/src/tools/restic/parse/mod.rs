@@ -18,8 +18,7 @@ pub(crate) mod testing;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use cipher::Decryption;
-pub(crate) use cipher::Key;
+pub(crate) use cipher::{Decryption, Key};
 pub use file::Id;
 pub(crate) use file::Unreadable;
 pub(crate) use group::Group;
