@@ -32,7 +32,7 @@ pub struct Config {
     /// between two backups without it, so that a backup of the night is told in the morning.
     pub(crate) grace: Option<Grace>,
     /// The time zone of cron expressions, as in `Europe/Berlin`; that of the machine without it.
-    pub(crate) timezone: Option<String>,
+    pub timezone: Option<String>,
     /// How many fresh copies each asset needs, besides the original.
     pub(crate) copies: u32,
     /// How many of them in another house.
@@ -70,7 +70,7 @@ impl Config {
     ///
     /// # Errors
     /// This machine does not know it.
-    pub(crate) fn zone(&self) -> Result<TimeZone, ScheduleError> {
+    pub fn zone(&self) -> Result<TimeZone, ScheduleError> {
         self.timezone
             .as_deref()
             .map_or_else(|| Ok(TimeZone::system()), time_zone)

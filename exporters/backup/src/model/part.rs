@@ -7,7 +7,6 @@ use gjallarhorn_metrics::label_values;
 use serde::{Deserialize, Serialize};
 
 use super::backup::Backup;
-use super::backup::{Part, Parts};
 
 label_values! {
     /// How a part is in the newest good backup.
@@ -31,7 +30,7 @@ pub(crate) struct PartRecord {
     pub(crate) size: Option<u64>,
     /// The end of the newest good backup that names it, with or without data.
     pub(crate) named: i64,
-    /// As [`Part::is_listed`].
+    /// As [`super::Part::is_listed`].
     pub(crate) is_listed: bool,
 }
 

@@ -15,7 +15,7 @@ const RESTORES: &str = "gjallarhorn/restores";
 /// The `activeDeadlineSeconds` of the chart's CronJob.
 const LONGEST_JOB: SignedDuration = SignedDuration::from_hours(20);
 
-/// Tells each copy of a volume in `reading` whether it was read back, and whether it can be restored.
+/// Tells each copy of a volume whether it was read back, and whether it can be restored.
 pub(super) fn of(
     repositories: &[Repository],
     locations: &[Location],
