@@ -79,7 +79,7 @@ ordinary_life() {
   tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases" AT_ONCE=4
 }
 
-# Tests that begin with the programs of a release. Those on Kubernetes take 0.3.0, because the upgrade from its chart has the most steps.
+# Tests that begin with the programs of a release.
 from_release() { # RELEASE FILTERSET [NAME=VALUE...]
   build "$1"
   tests "${@:2}" GJALLARHORN_RELEASES="$releases"
@@ -294,8 +294,8 @@ needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^k
 needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_release "$last" 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|mistakes|state|restore|rights|secrets|argo_cd|flux|upgrade)::/)'
 needs='/sys/fs/cgroup/memory ./.git' release_step 'the upgrade of the chart on a Kubernetes node' from_release "$last" 'test(/^kubernetes::upgrade::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
-needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
-needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release e8e38c68 'test(/^kubernetes::flux::/)' AT_ONCE=2
+needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release "$last" 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
+needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release "$last" 'test(/^kubernetes::flux::/)' AT_ONCE=2
 needs=./.git release_step 'a release in a registry and an apt source' from_release "$last" 'test(/^releases::publishing::/)'
 needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs='/sys/fs/cgroup/memory GJALLARHORN_VELERO GJALLARHORN_FLUX_CONTROLLERS GJALLARHORN_SEALED_SECRETS' \

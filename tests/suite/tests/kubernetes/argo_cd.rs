@@ -43,12 +43,26 @@ git clone --quiet /var/lib/git/home.git /var/lib/clone
 mkdir /var/lib/argocd
 "#;
 
-/// The Application in the manual of 0.3.0, which takes the chart from this repository.
-const INSTALL_0_3_0: &str = r#"
+/// An Application that takes the chart of `$release` from this repository.
+const INSTALL_RELEASE: &str = r#"
 git clone --quiet --bare . /var/lib/git/gjallarhorn
-git -C /var/lib/git/gjallarhorn tag --force v0.3.0 e8e38c68
-git show e8e38c68:docs/kubernetes.md | sed -n '/^apiVersion: argoproj/,/syncPolicy/p' |
-  sed "s#https://git.example.org#$git#; s/helm: .*/helm:\n      valuesObject:\n        discordSecret: discord/" >$file
+git -C /var/lib/git/gjallarhorn tag --force released $release
+cat >$file <<END
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: gjallarhorn, namespace: argocd}
+spec:
+  project: default
+  source:
+    repoURL: $git/gjallarhorn
+    path: deploy/helm/gjallarhorn
+    targetRevision: released
+    helm:
+      valuesObject:
+        discordSecret: discord
+  destination: {server: https://kubernetes.default.svc, namespace: gjallarhorn}
+  syncPolicy: {automated: {prune: true, selfHeal: true}, syncOptions: [CreateNamespace=true]}
+END
 "#;
 
 /// Starts Redis, the repository server and the application controller, beside the pods. They look
@@ -95,8 +109,8 @@ fn commits_install_upgrade_and_repair() -> Result<()> {
 
 #[test]
 #[ignore = "needs root, a Kubernetes node and GJALLARHORN_RELEASES"]
-fn commits_upgrade_and_repair_an_installation_of_0_3_0() -> Result<()> {
+fn commits_upgrade_and_repair_an_installation_of_the_last_release() -> Result<()> {
     let cluster = Cluster::start("### Argo CD")?;
     let _argo_cd = start_argo_cd(&cluster.node)?;
-    cluster.play_upgrade(&format!("git={GIT}{INSTALL_0_3_0}"), false)
+    cluster.play_upgrade(&format!("git={GIT}{INSTALL_RELEASE}"))
 }

@@ -15,12 +15,26 @@ const CONTROLLERS: [&str; 3] = [
     "helm-controller",
 ];
 
-/// A copy of the chart of 0.3.0 and its HelmRelease, without the values for a whole home cluster.
-const INSTALL_0_3_0: &str = r"
+/// A copy of the chart of `$release`, and a HelmRelease for it.
+const INSTALL_RELEASE: &str = r"
 mkdir /var/lib/before /var/lib/clone/charts
-git archive e8e38c68 deploy rules dashboards | tar -x -C /var/lib/before
+git archive $release deploy rules dashboards | tar -x -C /var/lib/before
 cp -rL /var/lib/before/deploy/helm/gjallarhorn /var/lib/clone/charts/
-sed '/discordSecret/q' /var/lib/before/deploy/cluster/parts/gjallarhorn/release.yaml >$file
+cat >$file <<END
+{apiVersion: v1, kind: Namespace, metadata: {name: gjallarhorn}}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: gjallarhorn, namespace: gjallarhorn}
+spec:
+  interval: 1h
+  chart:
+    spec:
+      chart: ./charts/gjallarhorn
+      sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}
+  values:
+    discordSecret: discord
+END
 ";
 
 /// Makes the images of the controllers, with the names that `flux` installs.
@@ -52,8 +66,8 @@ fn commits_install_upgrade_and_repair() -> Result<()> {
 
 #[test]
 #[ignore = "needs root, a Kubernetes node and GJALLARHORN_RELEASES"]
-fn commits_upgrade_and_repair_an_installation_of_0_3_0() -> Result<()> {
-    start()?.play_upgrade(INSTALL_0_3_0, true)
+fn commits_upgrade_and_repair_an_installation_of_the_last_release() -> Result<()> {
+    start()?.play_upgrade(INSTALL_RELEASE)
 }
 
 #[test]

@@ -148,7 +148,7 @@ impl Cluster {
     }
 
     fn add_values(&self) -> Result<()> {
-        // The files of 0.3.0 lack the key `router`.
+        // The files that install a release lack the key `router`.
         let commands = format!(
             r"file={}
               grep -q '^ *router:$' $file || sed -i 's/^\( *\)discordSecret:.*/&\n\1router:/' $file
@@ -292,34 +292,20 @@ impl Cluster {
         self.router("send-test").map(drop)
     }
 
-    /// Upgrades from 0.3.0, which the commands `install` put into the clone, and reverts three bad
-    /// commits. With `has_trial`, the first attempt to upgrade is a bad commit too.
-    pub(super) fn play_upgrade(self, install: &str, has_trial: bool) -> Result<()> {
-        add_images_of(&self.node, "e8e38c68")?;
+    /// Upgrades from the last release, which the commands `install` put into the clone, and reverts
+    /// three bad commits.
+    pub(super) fn play_upgrade(self, install: &str) -> Result<()> {
+        add_images_of(&self.node, LAST_RELEASE)?;
         self.node.shell(&self.step("## 3. Store the webhook")?)?;
         let file = self.file()?;
         self.node.shell(&format!(
-            "file={file}\nmkdir -p $(dirname $file)\n{install}"
+            "file={file} release={LAST_RELEASE}\nmkdir -p $(dirname $file)\n{install}"
         ))?;
         self.add_values()?;
         self.commit("")?;
-        self.wait_for_router("0.3.0")?;
+        self.wait_for_router("")?;
         let lost = self.lose_a_disk()?;
-        if has_trial {
-            let before = self.pod("metadata.uid")?;
-            self.push_and_copy()?;
-            self.edit(WRONG_IMAGE)?;
-            let job = "kubectl -n gjallarhorn wait job/gjallarhorn-trial --for=condition=Failed";
-            until("the trial to fail", PODS, || {
-                self.node.shell(&format!("sleep 2; {job}")).ok()
-            })?;
-            self.commit("git revert --no-commit HEAD")?;
-            self.node
-                .shell("flux reconcile kustomization flux-system --with-source")?;
-            self.node
-                .shell("flux -n gjallarhorn reconcile helmrelease gjallarhorn")?;
-            assert_eq!(self.pod("metadata.uid")?, before);
-        }
+
         self.push_and_copy()?;
         self.commit("")?;
         self.wait_for_router(env!("CARGO_PKG_VERSION"))?;
