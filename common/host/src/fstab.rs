@@ -4,7 +4,6 @@ use crate::octal;
 
 /// A line with at least two fields. Their escapes are replaced.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Line {
     /// The number of the line, from 1.
     pub number: usize,

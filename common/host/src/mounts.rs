@@ -43,7 +43,6 @@ pub fn parse(mountinfo: &[u8]) -> Vec<Mount> {
 
 /// A mount, and what the kernel says about its file system.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// The mount.
     pub mount: Mount,

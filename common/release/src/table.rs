@@ -7,7 +7,6 @@ use serde::Deserialize;
 
 /// One alerting rule. An alert with two severities has two.
 #[derive(Clone, Debug, Deserialize)]
-#[non_exhaustive]
 pub struct AlertRule {
     /// The name of its alert.
     pub name: String,

@@ -27,9 +27,6 @@ pub trait Exporter {
     const PORT: u16;
     /// Its metrics.
     const TABLE: &'static [&'static Definition];
-    /// The text of the file with its alert rules. A new role needs none: the program finds a role's
-    /// alerts by its metrics.
-    const RULES: &'static str = "groups: []";
     /// Whether the role runs only because of its section in the configuration. If not, a role that
     /// was found once is expected from then on.
     const IS_CONFIGURED: bool = false;
@@ -84,39 +81,4 @@ pub trait Exporter {
         let _ = setup;
         Ok(Vec::new())
     }
-
-    /// The program no longer calls this.
-    #[deprecated = "put the advice into the failure, or into `Role::unread`"]
-    fn advice(denied: &str) -> Option<String> {
-        let _ = denied;
-        None
-    }
-}
-
-/// Defines the names that the module `exporter` of a role had in release 0.2.0, for the type that
-/// implements [`Exporter`].
-#[doc(hidden)]
-#[macro_export]
-macro_rules! deprecated_role_names {
-    ($role:ident) => {
-        $crate::deprecated_role_names!($role, ABOUT: &str, RULES: &str, IS_CONFIGURED: bool, PORT: u16);
-        $crate::deprecated_role_names!($role, CHILD: Option<$crate::role::ChildMain>, PROPOSE: $crate::role::Propose<Config>);
-
-        #[doc = concat!("`look` of [`", stringify!($role), "`].")]
-        #[deprecated = "use the trait `Exporter`"]
-        pub fn look(config: &Config, root: &Path) -> Result<String, Failure> {
-            $role::look(config, root)
-        }
-
-        #[doc = concat!("`build` of [`", stringify!($role), "`].")]
-        #[deprecated = "use the trait `Exporter`"]
-        pub fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-            $role::build(config, root, state, health)
-        }
-    };
-    ($role:ident, $($name:ident: $type:ty),+) => {$(
-        #[doc = concat!("`", stringify!($name), "` of [`", stringify!($role), "`].")]
-        #[deprecated = "use the trait `Exporter`"]
-        pub const $name: $type = $role::$name;
-    )+};
 }

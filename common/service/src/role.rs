@@ -66,7 +66,6 @@ pub trait Role: Send + Sync + 'static {
 
 /// Something that a role could not read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Unread {
     /// One line for a person, with the command that helps if one is known.
     pub error: String,

@@ -28,7 +28,6 @@ const ACL_BYTES: usize = 64 * 1024;
 /// Without `Exactly`, a file that exists keeps its owner and group, as far as this process may give
 /// a file away.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Access {
     /// A file that exists keeps its permissions. A new one gets those of the umask.
     Usual,

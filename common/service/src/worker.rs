@@ -16,10 +16,6 @@ use tokio::time::Instant;
 use crate::clock::Timestamp;
 use crate::lock;
 
-/// The size that Rust gives the stack of a thread.
-#[deprecated(since = "0.2.0", note = "leave the size of a stack to Rust")]
-pub const STACK_BYTES: usize = 2 * 1024 * 1024;
-
 /// A worker whose rounds return a `T`.
 #[derive(Debug)]
 pub struct Worker<T> {

@@ -3,7 +3,6 @@
 
 /// A part of a pattern.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Piece {
     /// Any text, also with `/`.
     Any,

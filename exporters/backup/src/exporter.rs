@@ -39,7 +39,6 @@ impl Exporter for BackupExporter {
         "Whether every backup was made when it was due, and holds what it usually does.";
     const PORT: u16 = 19138;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../rules/essential/backup.yaml");
     const IS_CONFIGURED: bool = true;
     /// The main function of the role's child process, which asks the kernel about ZFS.
     const CHILD: Option<ChildMain> = Some(kernel::run_child);
@@ -91,8 +90,6 @@ impl Exporter for BackupExporter {
         crate::setup::rights::needed(config, root)
     }
 }
-
-gjallarhorn_service::deprecated_role_names!(BackupExporter);
 
 /// For the verb `check`: a line for each target whose `replica-of` names a dataset that does not
 /// exist. Blocks.

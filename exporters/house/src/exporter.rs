@@ -37,7 +37,6 @@ impl Exporter for HouseExporter {
         "Disks with errors, ECC memory, power cuts, the internet connection and websites.";
     const PORT: u16 = 19139;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../rules/essential/house.yaml");
     /// The role is never missed: a disk that is unplugged or a section that is deleted is no
     /// failure.
     const IS_CONFIGURED: bool = true;
@@ -99,8 +98,6 @@ impl Exporter for HouseExporter {
         crate::setup::configure(file, setup)
     }
 }
-
-gjallarhorn_service::deprecated_role_names!(HouseExporter);
 
 impl Role for House {
     fn table(&self) -> &'static [&'static Definition] {

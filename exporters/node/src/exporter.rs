@@ -35,7 +35,6 @@ impl Exporter for NodeExporter {
         "Whether a host is configured as Kubernetes needs it: swap, names, control groups.";
     const PORT: u16 = 19136;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../rules/essential/node.yaml");
 
     /// Describes the swap of the machine below `root`.
     ///
@@ -65,8 +64,6 @@ impl Exporter for NodeExporter {
         )))
     }
 }
-
-gjallarhorn_service::deprecated_role_names!(NodeExporter);
 
 impl Role for Node {
     fn table(&self) -> &'static [&'static Definition] {

@@ -41,7 +41,6 @@ impl Exporter for PiExporter {
     const ABOUT: &str = "Temperature, throttling, power supply and fans of a Raspberry Pi.";
     const PORT: u16 = 19135;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../rules/essential/pi.yaml");
     /// The main function of the child process, which asks the firmware.
     const CHILD: Option<ChildMain> = Some(|arguments| {
         let (folder, lock) = child::parse_arguments(arguments)?;
@@ -82,8 +81,6 @@ impl Exporter for PiExporter {
         crate::setup::steps(setup)
     }
 }
-
-gjallarhorn_service::deprecated_role_names!(PiExporter);
 
 pub(crate) fn start_child(config: &Config, root: &Path, state: &Path) -> Result<Mailbox, Failure> {
     Mailbox::start(&child::arguments(CHILD_VERB, &config.devices(root), state)?)

@@ -15,13 +15,6 @@ use crate::parse::etcd::Endpoint;
 /// The port when only this role is served.
 pub(crate) const PORT: u16 = 19137;
 
-/// dqlite's data folder, unless `args/k8s-dqlite` names another.
-#[deprecated(
-    since = "0.3.0",
-    note = "the role finds the directory in `args/k8s-dqlite`"
-)]
-pub const BACKEND_FOLDER: &str = "/var/snap/microk8s/current/var/kubernetes/backend";
-
 /// A healthy voter never lags this much, and dqlite keeps far more entries for one that does.
 const LAG_LIMIT: NonZeroU64 = NonZeroU64::MIN.saturating_add(1023);
 

@@ -40,7 +40,6 @@ impl Exporter for QuorumExporter {
         "Whether the MicroK8s cluster survives one more failure, and which node is safe to stop.";
     const PORT: u16 = crate::config::PORT;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../rules/essential/quorum.yaml");
 
     /// Describes the MicroK8s or etcd on the machine below `root`.
     ///
@@ -92,8 +91,6 @@ impl Exporter for QuorumExporter {
         crate::setup::rights(config, root)
     }
 }
-
-gjallarhorn_service::deprecated_role_names!(QuorumExporter);
 
 /// The files of k3s and kubeadm are closed to this user until `setup` has run, and may be those of
 /// a k3s without etcd. That is no reason to run the role and raise an alarm.

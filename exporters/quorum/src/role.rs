@@ -15,7 +15,6 @@ mod tests;
 
 pub use http::SAFE_TO_STOP_PATH;
 
-use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -77,9 +76,8 @@ pub(crate) struct Shared {
     state: StateStore,
     assessment: Mutex<Option<Arc<Assessment>>>,
     on_demand: OnDemandPolls,
-    /// Held while a stop is being approved. It guards no data, and the released [`Quorum`] is
-    /// unwind safe.
-    approving: AssertUnwindSafe<tokio::sync::Mutex<()>>,
+    /// Held while a stop is being approved. It guards no data.
+    approving: tokio::sync::Mutex<()>,
 }
 
 impl Quorum {
@@ -132,7 +130,7 @@ impl Quorum {
             state,
             assessment: Mutex::default(),
             on_demand: OnDemandPolls::new(&polls),
-            approving: AssertUnwindSafe::default(),
+            approving: tokio::sync::Mutex::default(),
         };
         Ok(Quorum {
             shared: Arc::new(shared),

@@ -34,7 +34,6 @@ impl Exporter for ZfsExporter {
     /// Other ZFS exporters use the same port.
     const PORT: u16 = 9134;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../rules/essential/zfs.yaml");
     /// The main function of the child process, which asks the kernel.
     const CHILD: Option<ChildMain> = Some(kernel::run_child);
 
@@ -72,8 +71,6 @@ impl Exporter for ZfsExporter {
         Ok(Arc::new(zfs))
     }
 }
-
-gjallarhorn_service::deprecated_role_names!(ZfsExporter);
 
 impl Role for Zfs {
     fn table(&self) -> &'static [&'static Definition] {

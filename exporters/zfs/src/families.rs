@@ -44,7 +44,6 @@ label_values! {
 
 label_values! {
     /// The next step for a disk.
-    #[non_exhaustive]
     pub enum Next {
         /// Check its cable: too few disks are left to fill a new one.
         Reconnect = "reconnect",

@@ -31,13 +31,11 @@ const INTERVAL: Duration = Duration::from_secs(30);
 
 /// The role `host`, for the list of roles.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct HostExporter;
 
 /// The host role has no settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct HostConfig {}
 
 impl Exporter for HostExporter {

@@ -14,12 +14,6 @@ pub struct FanReading {
     pub rpm: Option<u64>,
     /// PWM duty cycle, 0 to 1.
     pub duty: Option<f64>,
-    /// Not used.
-    #[deprecated(note = "a stall does not depend on the temperature")]
-    pub celsius: Option<f64>,
-    /// Not used.
-    #[deprecated(note = "a stall does not depend on the temperature")]
-    pub threshold: Option<f64>,
 }
 
 /// Detects whether one fan is stalled, from its readings over time.
@@ -54,7 +48,6 @@ mod tests {
             let reading = FanReading {
                 rpm: *rpm,
                 duty: Some(*duty),
-                ..FanReading::default()
             };
             let now = Timestamp::at(Duration::ZERO, Duration::from_secs(step * 20));
             match detector.add(reading, now) {

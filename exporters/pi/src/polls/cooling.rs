@@ -59,7 +59,6 @@ impl Cooling {
             let reading = FanReading {
                 rpm: fan.rpm,
                 duty: fan.duty,
-                ..FanReading::default()
             };
             fan.stalled = self
                 .detectors

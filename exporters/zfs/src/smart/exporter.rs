@@ -43,7 +43,6 @@ impl Exporter for SmartExporter {
         "Health of disks (SMART and NVMe), from the file of the timer gjallarhorn-smart.";
     const PORT: u16 = 19140;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../../rules/essential/smart.yaml");
     /// The role is not missed after `setup --undo` has deleted the file. A timer that stops leaves
     /// an old file, which is reported.
     const IS_CONFIGURED: bool = true;
@@ -77,8 +76,6 @@ impl Exporter for SmartExporter {
         super::setup::steps(setup)
     }
 }
-
-gjallarhorn_service::deprecated_role_names!(SmartExporter);
 
 impl Smart {
     pub(super) fn new(root: &Path, health: &Health) -> Smart {

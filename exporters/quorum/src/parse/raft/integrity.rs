@@ -11,7 +11,6 @@ use super::snapshot::{HEAD_BYTES, LZ4_MAGIC, content};
 
 /// What is wrong with a file. dqlite repairs some corrupt segments, but none that is cut short.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Damage {
     /// It ends too early, or the disk cannot read it.
     CutShort,
