@@ -6,7 +6,7 @@ use gjallarhorn_role_pi::parse::board::Board;
 use gjallarhorn_role_pi::parse::{board, sysfs};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let _ = (board::cell(bytes), board::flag(bytes), board::texts(bytes));
+    let _ = (board::cell(bytes), board::texts(bytes));
     let board = Board::from_device_tree(Some(bytes), Some(bytes), Some(bytes));
     let _ = (board.is_pi(), board.memory(), board.detects_undervoltage());
     let _ = (

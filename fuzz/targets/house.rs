@@ -10,7 +10,6 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         dns::answer(id, bytes).is_none() || dns::answer(!id, bytes).is_none(),
         "an answer has one question"
     );
-    assert!(website::status(bytes).is_none_or(|status| (100..600).contains(&status)));
     let _ = website::expiry(bytes);
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;

@@ -17,17 +17,8 @@ use crate::source::network::Probe;
 /// The largest number of series of one source.
 const SERIES_LIMIT: usize = 5000;
 
-/// The errors of file systems.
-#[must_use]
-pub fn filesystems(filesystems: &[Filesystem]) -> Snapshot {
-    mounted_filesystems(filesystems, &[])
-}
-
-/// The same, and the mount points of these devices.
-pub(crate) fn mounted_filesystems(
-    filesystems: &[Filesystem],
-    mount_points: &[(&str, String)],
-) -> Snapshot {
+/// The errors of file systems, and the mount points of these devices.
+pub(crate) fn filesystems(filesystems: &[Filesystem], mount_points: &[(&str, String)]) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
     for Filesystem {
         device,

@@ -87,7 +87,7 @@ impl House {
             EXT4,
             "",
             now,
-            observe::mounted_filesystems(&filesystems, &mount_points),
+            observe::filesystems(&filesystems, &mount_points),
         );
         lock(&self.readings).filesystems = Some((now, filesystems));
         Ok(())
@@ -175,7 +175,7 @@ impl House {
     pub(crate) fn probe_websites(&self, now: Timestamp) -> Result<(), Failure> {
         let statuses = Mutex::new(BTreeMap::new());
         let probes = network::all(&self.config.websites, |website| {
-            let (website::Answer { outcome, expiry }, status) = website::ask_with_status(website);
+            let (website::Answer { outcome, expiry }, status) = website::ask(website);
             let how = if website.tls { "HTTPS" } else { "HTTP" };
             lock(&statuses).extend(status.map(|status| ((website.target(), how), status)));
             Probe {

@@ -27,22 +27,8 @@ use crate::numbers::{float, part};
 const SERIES_LIMIT: usize = 50_000;
 
 /// The samples of the status `report` of the pool `name`, which was read at `now` (seconds since
-/// 1970).
-#[must_use]
-pub fn report(name: &str, report: &Pool, conditions: &Conditions, now: u64) -> Snapshot {
-    report_with_disks(
-        name,
-        report,
-        &[],
-        &[],
-        &Slowdown::default(),
-        conditions,
-        now,
-    )
-}
-
-/// The same with the samples of its physical `disks`, the `advice` for them and their `slowdown`.
-pub(crate) fn report_with_disks(
+/// 1970), with those of its physical `disks`, the `advice` for them and their `slowdown`.
+pub(crate) fn report(
     name: &str,
     report: &Pool,
     disks: &[Disk],
@@ -79,15 +65,11 @@ pub struct LiveInput<'a> {
 }
 
 /// The samples that are made at each scrape, from kernel files and from the history of the pools.
-#[must_use]
-pub fn live(input: &LiveInput<'_>) -> Snapshot {
-    live_with_away(input, std::iter::empty(), |_| None, &BTreeMap::new())
-}
-
-/// The same with the scrubs of the pools that come and go, also while they are `away`: one is
-/// imported too briefly for an alert. `failed` is the number of failed disks in the last report on
-/// a pool, and `stalled` has the time for which each is stuck.
-pub(crate) fn live_with_away<'a>(
+///
+/// The scrubs of the pools that come and go are there also while they are `away`: one is imported
+/// too briefly for an alert. `failed` is the number of failed disks in the last report on a pool,
+/// and `stalled` has the time for which each is stuck.
+pub(crate) fn live<'a>(
     input: &LiveInput<'_>,
     away: impl Iterator<Item = (&'a str, &'a PoolHistory)>,
     failed: impl Fn(&str) -> Option<usize>,

@@ -154,7 +154,7 @@ impl Report {
             seconds,
             ..
         } = self;
-        observe::report_with_disks(name, pool, disks, advice, slowdown, conditions, *seconds)
+        observe::report(name, pool, disks, advice, slowdown, conditions, *seconds)
     }
 
     /// Whether the state has changed since this report, or another pool has the name now.
@@ -308,7 +308,7 @@ impl Zfs {
             history: &history,
             boot: self.boot.as_deref(),
         };
-        observe::live_with_away(&input, history.away(now.unix.as_secs()), failed, &stalled)
+        observe::live(&input, history.away(now.unix.as_secs()), failed, &stalled)
     }
 
     /// Puts the `samples` of the kernel files on the page, with the reports that fit them. A report

@@ -24,23 +24,6 @@ pub enum Step {
     Spared,
 }
 
-impl Step {
-    /// The words of all steps.
-    pub const WORDS: &[&str] = &["reconnect", "replace", "online", "wait", "spared"];
-
-    /// Its word in metrics.
-    #[must_use]
-    pub const fn word(self) -> &'static str {
-        match self {
-            Step::Reconnect => "reconnect",
-            Step::Replace => "replace",
-            Step::Online => "online",
-            Step::Wait => "wait",
-            Step::Spared => "spared",
-        }
-    }
-}
-
 /// A device that needs attention.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Repair<'p> {

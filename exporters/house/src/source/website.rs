@@ -30,29 +30,10 @@ pub struct Answer {
     pub expiry: Option<u64>,
 }
 
-/// Holds nothing: each probe has its own settings for TLS, so that no session is resumed with an
-/// old certificate.
-#[derive(Clone, Debug)]
-pub struct Tls(());
-
-impl Tls {
-    /// TLS 1.2 and 1.3 with any certificate.
-    ///
-    /// # Errors
-    /// None.
-    pub fn new() -> Result<Tls, rustls::Error> {
-        Ok(Tls(()))
-    }
-}
-
-/// Asks a website.
-#[must_use]
-pub fn ask(website: &Website, _tls: &Tls) -> Answer {
-    ask_with_status(website).0
-}
-
-/// The same, and the status if it is a good one.
-pub(crate) fn ask_with_status(website: &Website) -> (Answer, Option<u16>) {
+/// Asks a website. Also returns the status, if it is a good one.
+///
+/// Each probe has its own settings for TLS, so that no session is resumed with an old certificate.
+pub(crate) fn ask(website: &Website) -> (Answer, Option<u16>) {
     let began = Timestamp::now();
     let failed = |error, expiry| {
         let outcome = Err(error);
@@ -140,7 +121,7 @@ mod tests {
     const OK: &str = "HTTP/1.1 200 OK\r\n\r\n";
 
     /// What `scheme://127.0.0.1` answers if `serve` handles its connection.
-    fn answer(scheme: &str, tls: &Tls, serve: impl FnOnce(TcpStream) + Send) -> Answer {
+    fn answer(scheme: &str, serve: impl FnOnce(TcpStream) + Send) -> Answer {
         let server = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!(
             "{scheme}://127.0.0.1:{}/status",
@@ -148,7 +129,7 @@ mod tests {
         );
         thread::scope(|scope| {
             scope.spawn(move || serve(server.accept().unwrap().0));
-            ask(&Website::try_from(url).unwrap(), tls)
+            ask(&Website::try_from(url).unwrap()).0
         })
     }
 
@@ -179,8 +160,8 @@ mod tests {
     }
 
     /// What a website with this certificate answers.
-    fn answer_of(config: ServerConfig, tls: &Tls, response: &str) -> Answer {
-        answer("https", tls, |mut client| {
+    fn answer_of(config: ServerConfig, response: &str) -> Answer {
+        answer("https", |mut client| {
             let mut session = ServerConnection::new(Arc::new(config)).unwrap();
             respond(&mut Stream::new(&mut session, &mut client), response);
         })
@@ -188,9 +169,8 @@ mod tests {
 
     #[test]
     fn an_expired_certificate_is_read_and_the_website_still_answers() {
-        let tls = Tls::new().unwrap();
         for (response, is_good) in [(OK, true), ("HTTP/1.1 503 x\r\n\r\n", false)] {
-            let answer = answer_of(server(2021), &tls, response);
+            let answer = answer_of(server(2021), response);
             assert_eq!(
                 (answer.outcome.is_ok(), answer.expiry),
                 (is_good, Some(1_609_459_200)),
@@ -230,7 +210,7 @@ mod tests {
                 let mut session = ServerConnection::new(Arc::new(server(2099))).unwrap();
                 respond(&mut Stream::new(&mut session, &mut client), OK);
             });
-            ask(&website, &Tls::new().unwrap())
+            ask(&website).0
         });
         let error = answer.outcome.unwrap_err().to_string();
         assert!(error.contains("for another name"), "{error}");
@@ -240,10 +220,10 @@ mod tests {
     /// The server would let the client resume its session.
     #[test]
     fn a_renewed_certificate_is_seen_at_once() {
-        let (tls, old, mut new) = (Tls::new().unwrap(), server(2021), server(2022));
+        let (old, mut new) = (server(2021), server(2022));
         new.session_storage = Arc::clone(&old.session_storage);
-        assert_eq!(answer_of(old, &tls, OK).expiry, Some(1_609_459_200));
-        assert_eq!(answer_of(new, &tls, OK).expiry, Some(1_640_995_200));
+        assert_eq!(answer_of(old, OK).expiry, Some(1_609_459_200));
+        assert_eq!(answer_of(new, OK).expiry, Some(1_640_995_200));
     }
 
     #[test]
@@ -254,16 +234,14 @@ mod tests {
             ("200 OK\r\nContent-Length: 999999999", true),
         ] {
             let response = format!("{hints}HTTP/1.1 {last}\r\n\r\n");
-            let answer = answer("http", &Tls::new().unwrap(), |mut client| {
-                respond(&mut client, &response)
-            });
+            let answer = answer("http", |mut client| respond(&mut client, &response));
             assert_eq!(answer.outcome.is_ok(), is_good, "{answer:?}");
         }
     }
 
     #[test]
     fn the_port_is_part_of_the_host() {
-        let answer = answer("http", &Tls::new().unwrap(), |mut client| {
+        let answer = answer("http", |mut client| {
             let (mut request, port) = ([0; 1024], client.local_addr().unwrap().port());
             let length = client.read(&mut request).unwrap();
             let request = String::from_utf8_lossy(&request[..length]).to_lowercase();
@@ -278,12 +256,11 @@ mod tests {
 
     #[test]
     fn a_website_without_tls_has_no_certificate() {
-        let tls = Tls::new().unwrap();
-        let good = answer("http", &tls, |mut client| respond(&mut client, OK));
+        let good = answer("http", |mut client| respond(&mut client, OK));
         assert!(good.outcome.is_ok() && good.expiry.is_none(), "{good:?}");
-        let closed = answer("http", &tls, drop);
+        let closed = answer("http", drop);
         assert!(closed.outcome.is_err());
-        let no_tls = answer("https", &tls, |mut client| {
+        let no_tls = answer("https", |mut client| {
             client.write_all(b"220 mail ESMTP\r\n").unwrap()
         });
         assert!(no_tls.outcome.is_err() && no_tls.expiry.is_none());

@@ -143,7 +143,7 @@ mod tests {
             Outcome::Message(vec![1, 2, 3]),
             Outcome::Message(vec![]),
             Outcome::Message(vec![0; MAX_BYTES]),
-            Outcome::Message(response::text(ALL[0], b"throttled=0x0")),
+            Outcome::Message(response::text(Vec::new(), ALL[0], b"throttled=0x0")),
             Outcome::OpenFailed(13),
             Outcome::CallFailed(-1),
             Outcome::NotAsked("no such file".into()),
@@ -171,7 +171,7 @@ mod tests {
 
     #[test]
     fn zeros_after_a_text_are_not_encoded() {
-        let outcome = Outcome::Message(response::text(ALL[0], b"throttled=0x0"));
+        let outcome = Outcome::Message(response::text(Vec::new(), ALL[0], b"throttled=0x0"));
         assert_eq!(
             encoded(&Answer {
                 device: Device::Gencmd,

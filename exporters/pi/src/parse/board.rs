@@ -91,16 +91,6 @@ pub fn cell(property: &[u8]) -> Option<u32> {
     <[u8; 4]>::try_from(property).ok().map(u32::from_be_bytes)
 }
 
-/// A flag: a cell with 0 or 1.
-#[must_use]
-pub fn flag(property: &[u8]) -> Option<bool> {
-    match cell(property) {
-        Some(0) => Some(false),
-        Some(1) => Some(true),
-        _ => None,
-    }
-}
-
 /// A list of texts (`compatible`). Texts that are not UTF-8 or have control characters are left
 /// out.
 #[must_use]
@@ -203,10 +193,6 @@ mod tests {
         assert_eq!(cell(&[0, 0, 0x13, 0x88]), Some(5000));
         assert_eq!(cell(&[0, 0, 0, 0, 0]), None);
         assert_eq!(cell(b""), None);
-        assert_eq!(
-            (flag(&[0, 0, 0, 1]), flag(&[1, 0, 0, 0])),
-            (Some(true), None)
-        );
     }
 
     #[test]
@@ -226,7 +212,7 @@ mod tests {
     proptest! {
         #[test]
         fn any_bytes_are_parsed_or_rejected(bytes: Vec<u8>) {
-            let _ = (cell(&bytes), flag(&bytes));
+            let _ = cell(&bytes);
             prop_assert!(texts(&bytes).iter().all(|text| !text.is_empty() && !text.contains('\n')));
         }
 

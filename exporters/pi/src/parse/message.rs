@@ -166,15 +166,9 @@ pub mod response {
     };
     use crate::parse::question::Question;
 
-    /// The response with a text, which is cut if it is too long.
+    /// The response with a text, which is cut if it is too long. It takes the memory of `message`.
     #[must_use]
-    pub fn text(question: Question, text: &[u8]) -> Vec<u8> {
-        text_reusing(Vec::new(), question, text)
-    }
-
-    /// The same in the memory of an earlier message.
-    #[must_use]
-    pub fn text_reusing(message: Vec<u8>, question: Question, text: &[u8]) -> Vec<u8> {
+    pub fn text(message: Vec<u8>, question: Question, text: &[u8]) -> Vec<u8> {
         let text = &text[..text.len().min(TEXT_BYTES - 5)];
         let mut message = request_reusing(message, question);
         put(&mut message, 4, SUCCESS);

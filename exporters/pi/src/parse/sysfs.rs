@@ -60,14 +60,6 @@ pub fn plausible(celsius: f64) -> Option<f64> {
     (celsius > COLDEST && celsius < HOTTEST).then_some(celsius)
 }
 
-/// A temperature difference in °C from thousandths.
-///
-/// # Errors
-/// As [`integer`].
-pub fn degrees(content: &[u8]) -> Result<f64, ParseError> {
-    integer(content).map(thousandths)
-}
-
 /// A voltage in V from **millionths**, the unit of the clock's driver on the Raspberry Pi 5.
 ///
 /// # Errors
@@ -188,7 +180,7 @@ mod tests {
         #[test]
         fn any_bytes_are_parsed_or_rejected(bytes: Vec<u8>, number: i64) {
             for content in [bytes, number.to_string().into_bytes()] {
-                let _ = (natural(&content), flag(&content), degrees(&content), microvolts(&content), kilohertz(&content));
+                let _ = (natural(&content), flag(&content), microvolts(&content), kilohertz(&content));
                 if let Ok(Some(celsius)) = celsius(&content) { prop_assert!((-40.0..200.0).contains(&celsius)); }
             }
         }

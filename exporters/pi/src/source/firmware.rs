@@ -439,6 +439,7 @@ mod tests {
     #[test]
     fn a_refused_command_does_not_affect_other_commands() {
         let refusal = response::text(
+            Vec::new(),
             Question::Text(Command::PmicReadAdc),
             b"error=1 error_msg=\"Command not registered\"",
         );
@@ -463,6 +464,7 @@ mod tests {
     #[test]
     fn the_device_that_answered_is_known() {
         let (firmware, _) = firmware(Outcome::Message(response::text(
+            Vec::new(),
             Question::Text(Command::MeasureTemp),
             b"temp=1.0'C",
         )));

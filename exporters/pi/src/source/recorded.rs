@@ -61,7 +61,7 @@ fn outcome(question: Question, bytes: &[u8], memory: Vec<u8>) -> Outcome {
         return Outcome::Message(response::unanswered(question));
     }
     match question {
-        Question::Text(_) => Outcome::Message(response::text_reusing(memory, question, bytes)),
+        Question::Text(_) => Outcome::Message(response::text(memory, question, bytes)),
         Question::Tag(_) => words(&text).map_or_else(
             || {
                 Outcome::NotAsked(format!(
@@ -76,11 +76,9 @@ fn outcome(question: Question, bytes: &[u8], memory: Vec<u8>) -> Outcome {
 
 fn unknown(question: Question, memory: Vec<u8>) -> Outcome {
     match question {
-        Question::Text(_) => Outcome::Message(response::text_reusing(
-            memory,
-            question,
-            NOT_REGISTERED.as_bytes(),
-        )),
+        Question::Text(_) => {
+            Outcome::Message(response::text(memory, question, NOT_REGISTERED.as_bytes()))
+        }
         Question::Tag(_) => Outcome::CallFailed(Errno::EINVAL as i32),
     }
 }

@@ -230,7 +230,7 @@ impl DqlitePoll {
             }
             let is_first = probed.is_empty();
             let answered = |address: &str| lock(&shared.readings).note_answer(address, now);
-            let results = client.probe_each(&identity, &addresses, now, &answered);
+            let results = client.probe_all(&identity, &addresses, now, &answered);
             shared.update(now, |readings| {
                 readings.add_probes(now, results, &shared.config)
             });

@@ -166,18 +166,9 @@ impl DqliteClient {
 
     /// Probes the peers at `addresses` (at most the first 100) at the same time, and returns the
     /// results in the same order. Peers that are not among them are forgotten. Blocks for at most
-    /// one probe ([`Timeouts`]).
-    pub fn probe_all(
-        &mut self,
-        identity: &Arc<Identity>,
-        addresses: &BTreeSet<String>,
-        now: Timestamp,
-    ) -> Vec<ProbeResult> {
-        self.probe_each(identity, addresses, now, &|_| ())
-    }
-
-    /// The same, and calls `answered` with the address of a peer as soon as that peer has answered.
-    pub(crate) fn probe_each(
+    /// one probe ([`Timeouts`]). Calls `answered` with the address of a peer as soon as that peer
+    /// has answered.
+    pub(crate) fn probe_all(
         &mut self,
         identity: &Arc<Identity>,
         addresses: &BTreeSet<String>,

@@ -85,17 +85,12 @@ impl EtcdClient {
     }
 
     /// Probes the endpoints of `access` and all members at the same time. Blocks.
+    /// Calls `answered` with the address of an endpoint as soon as that endpoint has answered.
     ///
     /// # Errors
     /// The answers say nothing about the cluster: no member was ever seen, the certificates are
     /// refused, or a cluster that works cannot be reached from here.
-    pub fn probe_all(&mut self, access: &Arc<Access>, now: Timestamp) -> Result<Round, Failure> {
-        self.probe_each(access, now, &|_| ())
-    }
-
-    /// The same, and calls `answered` with the address of an endpoint as soon as that endpoint has
-    /// answered.
-    pub(crate) fn probe_each(
+    pub(crate) fn probe_all(
         &mut self,
         access: &Arc<Access>,
         now: Timestamp,

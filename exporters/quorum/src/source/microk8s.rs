@@ -147,14 +147,6 @@ impl Microk8s {
         })
     }
 
-    /// The failure domain that is configured for this node.
-    ///
-    /// # Errors
-    /// Those of reading the file.
-    pub fn failure_domain(&self) -> Result<u64, Failure> {
-        read(&self.backend().join("failure-domain"), files::number)
-    }
-
     /// The lock files that exist.
     ///
     /// # Errors

@@ -132,22 +132,10 @@ impl PeerExporters {
         self.runtime.block_on(future)
     }
 
-    /// Fetches the reports of all exporters at these URLs (`http://HOST:PORT`) at the same time,
-    /// and returns them sorted by URL. With `fresh` each exporter probes all members and reads its
+    /// Fetches the reports of the exporters on these hosts and of those that the configuration
+    /// names, all at the same time. With `fresh` each exporter probes all members and reads its
     /// disk before it reports. Blocks for at most the timeout.
-    pub fn fetch_all(&self, urls: &[String], fresh: bool) -> Reports {
-        let (query, timeout) = self.request(fresh);
-        self.block_on(fetch_urls(
-            &self.client,
-            urls,
-            self.authorization.as_ref(),
-            &query,
-            timeout,
-        ))
-    }
-
-    /// The same for the exporters on these hosts, and those that the configuration names.
-    pub fn fetch_everywhere(
+    pub fn fetch_all(
         &mut self,
         hosts: &[String],
         secret: Option<Arc<ClusterSecret>>,

@@ -31,18 +31,22 @@ fn a_message_in_reused_memory_keeps_no_old_bytes() {
             assert_eq!(request_reusing(before.clone(), question), request(question));
         }
         assert_eq!(
-            response::text_reusing(before, TEMP, b"t"),
-            response::text(TEMP, b"t")
+            response::text(before, TEMP, b"t"),
+            response::text(Vec::new(), TEMP, b"t")
         );
     }
-    let long = response::text(Question::Text(Command::MeasureClock(Clock::H264)), b"x");
+    let long = response::text(
+        Vec::new(),
+        Question::Text(Command::MeasureClock(Clock::H264)),
+        b"x",
+    );
     assert_eq!(text(&long), Ok(&b"x"[..]), "the command is removed");
 }
 
 #[test]
 fn responses_are_parsed() {
     assert_eq!(
-        text(&response::text(TEMP, b"temp=48.2'C\n")),
+        text(&response::text(Vec::new(), TEMP, b"temp=48.2'C\n")),
         Ok(&b"temp=48.2'C"[..])
     );
     assert_eq!(
@@ -75,7 +79,7 @@ fn unanswered_and_refused_requests_are_different_errors() {
         number(&failed, MEASURED).unwrap_err().kind(),
         gjallarhorn_service::FailureKind::Refused
     );
-    let mut coded = response::text(TEMP, b"temp=1.0'C");
+    let mut coded = response::text(Vec::new(), TEMP, b"temp=1.0'C");
     coded[HEADER + TAG_HEADER] = 2;
     assert_eq!(text(&coded), Err(ParseError::Refused("error 0x2".into())));
 }
@@ -114,7 +118,7 @@ proptest! {
     /// bytes.
     #[test]
     fn changed_answers_are_parsed_or_rejected(at in 0..MAX_BYTES, byte: u8, cut in 0..MAX_BYTES) {
-        for mut message in [response::text(TEMP, b"temp=48.2'C"), response::words(Question::Tag(MEASURED), &[3, 9])] {
+        for mut message in [response::text(Vec::new(), TEMP, b"temp=48.2'C"), response::words(Question::Tag(MEASURED), &[3, 9])] {
             if let Some(place) = message.get_mut(at) { *place = byte; }
             message.truncate(cut.max(1));
             let _ = (text(&message), number(&message, MEASURED));
@@ -123,7 +127,7 @@ proptest! {
 
     #[test]
     fn every_text_is_parsed_as_it_was_written(answer in "[ -~]{0,4000}") {
-        let message = response::text(TEMP, answer.as_bytes());
+        let message = response::text(Vec::new(), TEMP, answer.as_bytes());
         prop_assert_eq!(text(&message).unwrap(), answer.trim_ascii().as_bytes());
     }
 

@@ -59,7 +59,7 @@ impl EtcdPoll {
         shared.save_state();
         let access = self.access(now)?;
         let answered = |address: &str| lock(&shared.readings).note_answer(address, now);
-        let round = self.client()?.probe_each(&access, now, &answered)?;
+        let round = self.client()?.probe_all(&access, now, &answered)?;
         let host = host_name(&shared.root).ok();
         let own = own_member(&round, host.as_deref()).map(|member| member.endpoint.address());
         shared.update(now, |readings| {

@@ -84,7 +84,7 @@ impl ExportersPoll {
             && (own.is_none() || !shared.config.exporters.is_configured());
         drop(readings);
         let hosts = self.hosts(&addresses);
-        let reports = self.client()?.fetch_everywhere(&hosts, secret, fresh);
+        let reports = self.client()?.fetch_all(&hosts, secret, fresh);
         let outcome = self.outcome(&reports, any_member_up);
         shared.update(now, |readings| {
             readings.add_reports(now, own_index, reports, &shared.config)

@@ -71,7 +71,8 @@ impl TestClient {
             .iter()
             .map(|address| (*address).to_owned())
             .collect();
-        self.client.probe_all(&identity, &addresses, self.now)
+        self.client
+            .probe_all(&identity, &addresses, self.now, &|_| ())
     }
 
     /// Probes after every pause has ended.
