@@ -124,15 +124,6 @@ pub struct Definition {
     pub labels: &'static [Label],
 }
 
-impl Definition {
-    /// Whether it is only served for queries that were written for an earlier release. Its help
-    /// then begins with `Deprecated:`.
-    #[must_use]
-    pub fn is_deprecated(&self) -> bool {
-        self.help.starts_with("Deprecated:")
-    }
-}
-
 /// A typed handle for a gauge or a counter. `N` is the number of labels, so that a sample with a
 /// missing label does not compile. Made by the macro [`families!`](crate::families).
 #[derive(Debug)]

@@ -34,7 +34,7 @@ gjallarhorn_metrics::families! {
     /// Whether the last attempt to read the source gave data (1) or not (0).
     pub SOURCE_UP = gauge "gjallarhorn_source_up" None [role, source, item];
     /// State of the source after its last attempt, in the label `state`; the value is 1. Other
-    /// states have a series only with `old-metric-labels`.
+    /// states have no series.
     pub SOURCE_STATE = gauge "gjallarhorn_source_state" None [role, source, item, state: STATES];
     /// When the source last gave data, in seconds since 1970 UTC.
     pub SOURCE_LAST_SUCCESS = gauge "gjallarhorn_source_last_success_timestamp_seconds" Seconds [role, source, item];
@@ -55,15 +55,4 @@ gjallarhorn_metrics::families! {
     pub SERIES_LEFT_OUT = gauge "gjallarhorn_series_left_out" None [role, family];
     /// Things the source showed in a layout this version does not know, at its last attempt.
     pub UNKNOWN_LAYOUT = gauge "gjallarhorn_unknown_layout" None [role, source];
-}
-
-/// What `old-metric-labels` serves in place of the families with the same names. Both together
-/// would double every sum.
-pub mod old_labels {
-    use crate::FailureKind;
-
-    gjallarhorn_metrics::families! {
-        /// Deprecated: use `gjallarhorn_source_state` for the reason.
-        pub SOURCE_ERRORS = counter "gjallarhorn_source_errors_total" None [role, source, item, reason: FailureKind::WORDS];
-    }
 }

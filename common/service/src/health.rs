@@ -32,7 +32,6 @@ pub struct Health {
 #[derive(Debug, Default)]
 struct Table {
     version: String,
-    old_labels: bool,
     /// `None` in a program that reads its file only once.
     is_config_refused: Option<bool>,
     /// The file that is refused, and why.
@@ -75,7 +74,7 @@ struct Row {
     /// The error of the last attempt; empty if it succeeded.
     error: String,
     /// Failed attempts, by [`FailureKind`].
-    errors: [u64; FailureKind::ALL.len()],
+    errors: u64,
 }
 
 /// The health of one source or one of its items, for `explain`.
@@ -161,12 +160,6 @@ impl Health {
             health: self.clone(),
             key,
         }
-    }
-
-    /// Selects the labels of the first release: [`families::old_labels`], and a series for every
-    /// state of a source.
-    pub fn set_old_labels(&self, old_labels: bool) {
-        self.lock().old_labels = old_labels;
     }
 
     /// Sets whether the service runs with an earlier configuration, because it has refused its
@@ -311,7 +304,7 @@ impl Table {
                 self.blocked_since(key, row),
             );
             row.samples(at, blocked_since, now, &mut out);
-            row.state_and_errors(at, row.state(blocked_since), self.old_labels, &mut out);
+            row.state_and_errors(at, row.state(blocked_since), &mut out);
         }
         for ((role, source), count) in &self.unknown_layouts {
             out.push(&families::UNKNOWN_LAYOUT, [role, source], *count);
@@ -365,36 +358,12 @@ impl Row {
         out.push(&families::SOURCE_BLOCKED, at, blocked);
     }
 
-    fn state_and_errors(
-        &self,
-        at: [&str; 3],
-        state: Option<&str>,
-        old_labels: bool,
-        out: &mut SnapshotBuilder,
-    ) {
+    fn state_and_errors(&self, at: [&str; 3], state: Option<&str>, out: &mut SnapshotBuilder) {
         let [role, source, item] = at;
-        match state {
-            Some(state) if old_labels => {
-                out.push_states(&families::SOURCE_STATE, [role, source, item, ""], state)
-            }
-            Some(state) => out.push(&families::SOURCE_STATE, [role, source, item, state], 1_u64),
-            None => {}
+        if let Some(state) = state {
+            out.push(&families::SOURCE_STATE, [role, source, item, state], 1_u64);
         }
-        if old_labels {
-            for (reason, count) in FailureKind::WORDS.iter().zip(self.errors) {
-                out.push(
-                    &families::old_labels::SOURCE_ERRORS,
-                    [role, source, item, reason],
-                    count,
-                );
-            }
-        } else {
-            out.push(
-                &families::SOURCE_ERRORS,
-                at,
-                self.errors.iter().sum::<u64>(),
-            );
-        }
+        out.push(&families::SOURCE_ERRORS, at, self.errors);
     }
 }
 

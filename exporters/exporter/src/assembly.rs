@@ -56,7 +56,6 @@ pub(crate) fn assemble_with(
         tracing::warn!(root = %paths.root.display(), "the kernel's files are missing below the root: mount the host's /proc there");
     }
     let health = Health::new(env!("CARGO_PKG_VERSION"));
-    health.set_old_labels(settings.old_metric_labels);
     let mut roles = Vec::new();
     for candidate in selection::candidates(options, settings, paths, &seen) {
         log_candidate(&candidate);

@@ -16,7 +16,7 @@ use serde::de::IgnoredAny;
 
 use crate::cli::{DEFAULT_FILE, Options};
 use crate::refusal::Refusal;
-use crate::registry::Settings;
+use crate::registry::{Settings, StoredSettings};
 
 /// The name of the copy in the state folder.
 const COPY: &str = "last-good.yaml";
@@ -239,12 +239,18 @@ impl ConfigFile {
     }
 
     fn last_good(&self) -> Option<Content> {
-        let mut content = self.parse(Some(self.copied_text()?)).ok()?;
+        let text = self.copied_text()?;
+        let stored: StoredSettings = config::parse(COPY, &text).ok()?;
+        let mut settings = Settings::from(stored);
+
         // The copy must start, also if an earlier release has kept it with a wrong time zone.
-        if content.settings.backup.zone().is_err() {
-            content.settings.backup.timezone = None;
+        if settings.backup.zone().is_err() {
+            settings.backup.timezone = None;
         }
-        Some(content)
+        Some(Content {
+            settings,
+            text: Some(text),
+        })
     }
 }
 

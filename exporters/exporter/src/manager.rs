@@ -140,10 +140,6 @@ impl RoleManager {
         let built = built?;
         let mut restarted: Vec<&str> = built.iter().map(|role| role.name()).collect();
         built.into_iter().try_for_each(|role| self.put(role))?;
-        if settings.old_metric_labels != self.content.settings.old_metric_labels {
-            self.health.set_old_labels(settings.old_metric_labels);
-            restarted.push("metrics about sources");
-        }
         if settings.allow_from != self.content.settings.allow_from {
             restarted.push("the check of `allow-from`");
         }

@@ -17,6 +17,7 @@ use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError, Ste
 use gjallarhorn_service::{Failure, families};
 use schemars::JsonSchema;
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 use crate::catalog::Chapter;
 use crate::clients::Network;
@@ -32,15 +33,32 @@ macro_rules! roles {
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct Settings {
             $(pub(crate) $name: <$role as Exporter>::Config,)+
-            /// Whether metrics whose labels have changed are served with those of the first release
-            /// instead.
-            #[serde(rename = "old-metric-labels")]
-            pub(crate) old_metric_labels: bool,
             /// The addresses and networks that may ask the exporter, besides this host and the
             /// members of its cluster. Empty: all.
             #[serde(rename = "allow-from")]
             #[schemars(with = "Vec<String>")]
             pub(crate) allow_from: Vec<Network>,
+        }
+
+        /// The last good copy of the file. Any release may have written it, so it may have the keys
+        /// that [`Settings`] has lost.
+        #[derive(Default, Deserialize)]
+        #[serde(deny_unknown_fields, default)]
+        pub(crate) struct StoredSettings {
+            $($name: <$role as Exporter>::Config,)+
+            #[serde(rename = "allow-from")]
+            allow_from: Vec<Network>,
+            #[serde(rename = "old-metric-labels")]
+            _old_metric_labels: IgnoredAny,
+        }
+
+        impl From<StoredSettings> for Settings {
+            fn from(stored: StoredSettings) -> Settings {
+                Settings {
+                    $($name: stored.$name,)+
+                    allow_from: stored.allow_from,
+                }
+            }
         }
 
         $(impl Registered for $role {

@@ -44,8 +44,6 @@ families! {
     /// 1 for each cause that turns swap on at the next boot, with its configuration file and the
     /// device; the device is empty if it is unknown.
     pub SWAP_AT_BOOT = gauge "node_conformity_swap_at_boot" None [by: Restorer::WORDS, device, file];
-    /// Deprecated: use `node_conformity_swap_at_boot`.
-    pub SWAP_RESTORER = gauge "node_conformity_swap_restorer" None [by: Restorer::WORDS, device, file];
 }
 
 #[cfg(test)]

@@ -34,8 +34,6 @@ families! {
     /// The device that answers text commands to the firmware: 1 for the one in use, `none` if there
     /// is no device or it cannot be opened.
     pub FIRMWARE_DEVICE = gauge "rpi_firmware_device" None [device: DEVICES];
-    /// Deprecated: use `rpi_firmware_device`.
-    pub FIRMWARE_DOOR = gauge "rpi_firmware_door" None [door: DEVICES];
 
     /// Whether the board can detect under-voltage (1) or not (0). On a board that cannot, missing
     /// alarms mean nothing. No sample if the model is unknown.

@@ -39,7 +39,6 @@ pub fn live(live: &Live<'_>) -> Snapshot {
     if live.counters.samples > 0 {
         let device = live.device.map_or("none", Device::name);
         out.push_states(&f::FIRMWARE_DEVICE, [""], device);
-        out.push_states(&f::FIRMWARE_DOOR, [""], device);
         push_counters(live.counters, &mut out);
     }
     if let Some(sample) = live.sample {

@@ -79,7 +79,7 @@ impl SourceHandle {
             row.took = Some(took);
             row.blocked_since = blocked_since;
             row.error = error;
-            row.errors[kind as usize] += 1;
+            row.errors += 1;
         });
     }
 
@@ -88,7 +88,7 @@ impl SourceHandle {
     pub fn blocked_since(&self, since: Timestamp) {
         self.write(|row| {
             if row.blocked_since != Some(since) {
-                row.errors[FailureKind::Blocked as usize] += 1;
+                row.errors += 1;
             }
             row.blocked_since = Some(since);
             if std::mem::take(&mut row.is_waiting) {

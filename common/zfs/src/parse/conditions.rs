@@ -38,7 +38,6 @@ const HARMLESS: &[Condition] = &[
     Condition::VersionOlder,
     Condition::FeaturesDisabled,
     Condition::FeaturesIncompatible,
-    Condition::CompatibilityError,
     Condition::NonnativeAshift,
 ];
 
@@ -110,9 +109,6 @@ fn holds(condition: Condition, pool: &Pool, around: Surroundings<'_>) -> Option<
         Condition::VersionNewer => unopened(pool, Aux::VersionNewer),
         Condition::FeaturesDisabled => disabled(pool, around.module_features),
         Condition::FeaturesIncompatible => incompatible(pool),
-        Condition::CompatibilityError => {
-            (!matches!(compatibility(pool), Compatibility::Listed)).then_some(false)
-        }
         Condition::UnsupportedFeature => unopened(pool, Aux::UnsupportedFeature),
         Condition::HostidMismatch => hostid_mismatch(pool, around.hostid),
         Condition::NonnativeAshift => nonnative_ashift(pool),

@@ -198,9 +198,6 @@ label_values! {
         FeaturesDisabled = "features_disabled",
         /// Features are enabled that the `compatibility` property does not name.
         FeaturesIncompatible = "features_incompatible",
-        /// Deprecated: the `compatibility` property names a list that cannot be read. False without
-        /// a list, otherwise unknown.
-        CompatibilityError = "compatibility_error",
         /// The pool uses a feature the module does not support.
         UnsupportedFeature = "unsupported_feature",
         /// The pool was last used by another host, or is in use by one.

@@ -196,3 +196,25 @@ fn an_unknown_time_zone_is_refused_and_stops_no_start() {
     after_two_looks(&mut manager);
     assert_eq!(backups(&manager), (1, None));
 }
+
+#[test]
+fn a_copy_with_a_removed_key_starts_and_the_file_is_refused() {
+    for key in ["old-metric-labels", "old_metric_labels"] {
+        let folder = tempfile::tempdir().unwrap();
+        let old = format!("{BACKUP}{key}: true\n{ONE}");
+        let file = folder.path().join("exporter.yaml");
+        let copy = format!("# The last good {}\n{old}", file.display());
+        fs::create_dir(folder.path().join("state")).unwrap();
+        fs::write(folder.path().join("state/last-good.yaml"), copy).unwrap();
+        write(folder.path(), &old);
+
+        // The first start must leave a copy for the second.
+        drop(start(folder.path()));
+        let mut manager = start(folder.path());
+        assert_eq!(backups(&manager), (1, Some(format!("unknown key {key}"))));
+        assert_eq!(state(&manager), (1, true));
+
+        write(folder.path(), &format!("{BACKUP}{ONE}"));
+        assert_eq!(after_two_looks(&mut manager), (1, false));
+    }
+}

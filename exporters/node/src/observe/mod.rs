@@ -52,7 +52,6 @@ pub fn host(seen: &HostState<'_>, ignored: &[Check]) -> Snapshot {
             &cause.file,
         ];
         out.push(&f::SWAP_AT_BOOT, labels, 1_u64);
-        out.push(&f::SWAP_RESTORER, labels, 1_u64);
     }
     out.push_some(&f::BOOT_TIMESTAMP, [], seen.boot_time);
     info(seen, &mut out);

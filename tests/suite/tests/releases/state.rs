@@ -89,27 +89,18 @@ pub(super) fn record(program: &Path, release: &str) -> Result<()> {
 #[test]
 fn the_exporter_serves_what_each_release_served_with_its_state() -> Result<()> {
     for release in RELEASES {
-        let folder = temporary()?;
-        let (config, text) = (
-            folder.path().join("exporter.yaml"),
-            tree::read(&recording(release, "exporter.yaml"))?,
-        );
-        fs::write(
-            &config,
-            if release == FIRST {
-                text + "old-metric-labels: true\n"
-            } else {
-                text
-            },
-        )?;
-        let (then, now) = (
-            tree::read(&recording(release, "served.txt"))?,
-            served(&program(EXPORTER)?, release, &config)?,
-        );
-        let missing: Vec<_> = then
-            .lines()
-            .filter(|line| !now.iter().any(|served| served == line))
+        let config = recording(release, "exporter.yaml");
+        let now = served(&program(EXPORTER)?, release, &config)?;
+        let then = tree::read(&recording(release, "served.txt"))?;
+        // Not every recording has this file.
+        let corrected = tree::read(&recording(release, "corrected.txt")).unwrap_or_default();
+
+        let kept: BTreeSet<_> = now
+            .iter()
+            .map(String::as_str)
+            .chain(corrected.lines())
             .collect();
+        let missing: Vec<_> = then.lines().filter(|line| !kept.contains(line)).collect();
         assert!(missing.is_empty(), "{release}: {missing:#?}");
     }
     Ok(())
