@@ -12,7 +12,6 @@ mod kubernetes;
 mod log_sync;
 mod max_rtt;
 mod model_input;
-mod versions;
 mod workers;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -366,7 +365,11 @@ impl Readings {
         let of_leader = |report: &&ExporterReport| {
             report.cluster == config.cluster && report.address.as_ref() == Some(&leader.address)
         };
-        let report = self.last_reports().find(of_leader);
+        let mut answered = reports
+            .value
+            .iter()
+            .filter_map(|(_, report)| report.as_ref().ok());
+        let report = answered.find(of_leader);
         if let Some(disk) = report
             .and_then(|report| report.disk)
             .filter(|disk| disk.is_new)

@@ -34,7 +34,7 @@ use crate::observe;
 use crate::readings::{ApprovedStops, Assessment, Readings, milliseconds};
 use crate::source::etcd::access;
 use crate::source::microk8s::Microk8s;
-use crate::source::peer_exporters::{self, ExporterReport, OLDEST_VERSION, VERSION};
+use crate::source::peer_exporters;
 use on_demand::OnDemandPolls;
 use saved_state::{SavedState, StateStore};
 
@@ -168,16 +168,8 @@ impl Shared {
                 .add(name, request.peer.ip(), now);
         }
         let fresh = request.query_decoded(peer_exporters::FRESH).is_some();
-        let version = match request
-            .query(peer_exporters::ACCEPTS)
-            .and_then(|text| text.parse::<u32>().ok())
-        {
-            Some(newest) => newest.clamp(OLDEST_VERSION, VERSION),
-            None if fresh => VERSION,
-            None => lock(&self.readings).report_version_for(request.peer.ip()),
-        };
         let shared = Arc::clone(self);
-        Box::pin(async move { shared.report(now, fresh, version).await })
+        Box::pin(async move { shared.report(now, fresh).await })
     }
 
     fn answer_safe_to_stop(self: &Arc<Self>, request: &Head, now: Timestamp) -> Reply {
@@ -330,7 +322,7 @@ impl Shared {
     /// The report of this node to another exporter. With `fresh` the disk is read and the members
     /// are probed first. The leader always reads its disk first, since the others compare their
     /// logs with it.
-    async fn report(&self, requested: Timestamp, fresh: bool, version: u32) -> Answer {
+    async fn report(&self, requested: Timestamp, fresh: bool) -> Answer {
         let is_leader = lock(&self.readings).is_leader();
         if fresh || is_leader {
             self.on_demand
@@ -352,6 +344,6 @@ impl Shared {
         if let (Some(disk), Some(index)) = (&mut report.disk, leader_index) {
             disk.last_index = index;
         }
-        http::json(200, &ExporterReport { version, ..report })
+        http::json(200, &report)
     }
 }

@@ -76,17 +76,6 @@ impl StopResponse {
         )
     }
 
-    /// Adds to a "cannot tell" that waiting will not help while these hosts have an old exporter.
-    pub(super) fn with_hosts_to_upgrade(mut self, hosts: &[String]) -> StopResponse {
-        if self.exit_code == SafeToStop::CannotTell.exit_code() && !hosts.is_empty() {
-            self.sentence += &format!(
-                " First upgrade the exporter on {}: it is too old to confirm a write.",
-                hosts.join(", ")
-            );
-        }
-        self
-    }
-
     pub(super) fn to_http(&self) -> Answer {
         json(self.status(), self)
     }

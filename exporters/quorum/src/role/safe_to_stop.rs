@@ -39,7 +39,6 @@ impl Shared {
         } else {
             self.judge(&node, requested).not_fresh()
         };
-        let response = response.with_hosts_to_upgrade(&lock(&self.readings).hosts_to_upgrade());
         if response.approved.is_some() {
             // The next round of these polls writes the state file. `safe-to-stop` without a running
             // service ends after the response.

@@ -37,11 +37,8 @@ pub const WORKER: &str = "worker";
 pub const FRESH: &str = "anew";
 /// The version of the report's format.
 pub const VERSION: u32 = 2;
-/// The oldest version that is read and served. Its reports lack the fields that have a default, so
-/// they never confirm a write.
-pub const OLDEST_VERSION: u32 = 1;
-/// The query parameter with the newest version that the client reads.
-pub const ACCEPTS: &str = "version";
+/// The query parameter with the newest version that the client reads. Without it, 0.6.0 guesses.
+const ACCEPTS: &str = "version";
 /// Enough for a hundred peers with long names.
 const BODY_LIMIT: usize = 64 * 1024;
 /// At most this many exporters are asked.
@@ -267,7 +264,7 @@ fn read_report(status: u16, body: &[u8], url: &str) -> Result<ExporterReport, Fa
     }
     let report: ExporterReport = serde_json::from_slice(body)
         .map_err(|error| failed(FailureKind::Malformed).because(error))?;
-    if (OLDEST_VERSION..=VERSION).contains(&report.version) {
+    if report.version == VERSION {
         Ok(report)
     } else {
         Err(failed(FailureKind::Unsupported))

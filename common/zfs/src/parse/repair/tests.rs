@@ -6,9 +6,10 @@ use super::*;
 
 fn steps(tops: Vec<Node>) -> String {
     let pool = Reply::new(tops).pool();
-    let each = order(&pool)
-        .into_iter()
-        .map(|one| format!("{} {}", one.step.word(), one.device.device().unwrap()));
+    let each = order(&pool).into_iter().map(|one| {
+        let step = format!("{:?}", one.step).to_lowercase();
+        format!("{step} {}", one.device.device().unwrap())
+    });
     each.collect::<Vec<_>>().join(", ")
 }
 

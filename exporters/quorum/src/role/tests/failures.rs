@@ -265,3 +265,16 @@ fn a_voter_with_a_full_disk_does_not_count_while_its_report_is_missing() {
     });
     assert_eq!(ha, ["0", "0", "0", "1", "1"]);
 }
+
+#[test]
+fn no_stop_relies_on_a_report_of_another_version() {
+    for (version, status) in [(1, 503), (2, 200), (3, 503)] {
+        let mut cluster = FakeCluster::three();
+        cluster.exporter(1, |_| ());
+        cluster.exporter(2, |report| report.version = version);
+        let role = TestRole::new(&cluster, &cluster.config());
+        role.run_all(at(0));
+        let (answer, sentence) = role.safe_to_stop("pi-1", at(0));
+        assert_eq!(answer, status, "{version}: {sentence}");
+    }
+}

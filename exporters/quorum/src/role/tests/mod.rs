@@ -11,7 +11,6 @@ mod node_kinds;
 mod pages;
 mod safe_to_stop;
 mod snap;
-mod versions;
 
 use std::time::Duration;
 

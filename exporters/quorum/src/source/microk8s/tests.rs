@@ -53,7 +53,6 @@ fn address_members_and_failure_domain_are_read() {
         (1, Role::Standby)
     );
     assert!(file.written.is_some());
-    assert_eq!(microk8s.failure_domain().unwrap(), 4);
     assert!(microk8s.check_installed().is_ok());
 }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// What one exporter reports to the others. It has ages instead of times, because clocks differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExporterReport {
-    /// From [`super::OLDEST_VERSION`] to [`super::VERSION`].
+    /// [`super::VERSION`]. A report with another one is not used.
     pub version: u32,
     /// The name of its cluster.
     pub cluster: String,
