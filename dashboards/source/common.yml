@@ -249,16 +249,13 @@ terms:
 
   # Physical disks. One is known by `instance` and `serial`, whatever partitions it has.
 
-  # The end of a disk's name tells it from the others.
-  short_names: label_replace(label_replace(%1, "disk", "$1", "disk", "(.+)-part[0-9]+"), "disk", "…$1", "disk", ".{3,}(.{8})")
-  # The disk of each place in a pool, with its serial number or else another name. ZFS may know only that of a USB enclosure, and an
-  # earlier exporter only the device. A spare in use has a second place in its vdev.
+  # The disk of each place in a pool, with its serial number or else another name. ZFS may know only that of a USB enclosure.
+  # A spare in use has a second place in its vdev.
   disks: >-
     topk by (instance, pool, vdev) (1,
       (
         zfs_disk_info{slot=~".*-usb.*"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
         or ignoring (serial) (zfs_disk_info{serial!=""} or label_join(zfs_disk_info{serial=""}, "serial", "", "name"))
-        or on (instance, pool, vdev) label_join(@short_names(zfs_vdev_info{disk!=""}), "serial", "", "disk")
       )
       and on (job, instance) up{@host} == 1
       unless on (instance, pool, vdev) zfs_vdev_aux{reason="spared"}

@@ -108,7 +108,7 @@ tests:
     input_series:
       - {series: 'gjallarhorn_build_info{job="gjallarhorn-exporter",instance="odin"}', values: 1x4}
       - {series: 'gjallarhorn_source_up{job="gjallarhorn-exporter",instance="odin",role="backup",source="restic",item="nas"}', values: 1x4}
-      - {series: 'gjallarhorn_series_dropped{job="gjallarhorn-exporter",instance="odin",role="backup"}', values: 0 0 40x2}
+      - {series: 'backup_left_out_targets{job="gjallarhorn-exporter",instance="odin"}', values: 0 0 1x2}
       - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="odin",target="nas",kind="restic"}', values: 1 1 stale}
       - {series: 'backup_last_result{job="gjallarhorn-exporter",instance="odin",target="nas",result="failed"}', values: 1 1 stale}
     promql_expr_test:

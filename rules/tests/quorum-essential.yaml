@@ -380,6 +380,8 @@ tests:
         values: 12x60
       - series: quorum_store_writable{job="gjallarhorn-exporter",instance="pi-4",cluster="microk8s",backend="dqlite"}
         values: 0x60
+      - series: quorum_own_member_info{job="gjallarhorn-exporter",instance="pi-4",cluster="microk8s",backend="dqlite",node="pi-4",role="spare"}
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="0",address="10.0.0.1:19001",node="pi-1",role="voter"}
         values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="1",address="10.0.0.2:19001",node="pi-2",role="voter"}

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::layout::{self, bracketed, indented};
 use crate::memory::{
-    CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, MOVED, MOVED_FROM, OPEN, VALUE, with_state,
+    CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, MOVED_FROM, OPEN, VALUE, with_state,
 };
 use crate::rule::Rule;
 use crate::source::{Alert, Group};
@@ -104,7 +104,7 @@ fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
 fn matchers(group: &Group, alert: &Alert) -> String {
     let mut name = format!("alertname=\"{}\"", alert.name);
     // For some minutes after an upgrade, both groups have its series.
-    if MOVED.contains(&alert.name.as_str()) {
+    if group.moved.contains(&alert.name.as_str()) {
         // Not by the name of its group: `gjallarhorn:evidence` lacks that where files are joined.
         name = format!("{name},alert_group!~\"{MOVED_FROM}\"");
     }

@@ -130,7 +130,7 @@ fn group(group: &source::Group) -> Result<Group> {
         checks.extend(check);
         alerts.push(rule);
     }
-    let memory = memory::Memory::of(&group.name)?;
+    let memory = memory::Memory::of(group)?;
     let rules = memory
         .before
         .into_iter()

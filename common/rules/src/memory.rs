@@ -7,6 +7,7 @@ use anyhow::Result;
 use serde::Deserialize;
 
 use crate::rule::Rule;
+use crate::source::Group;
 use crate::template::Names;
 
 pub(crate) const CHECK: &str = "gjallarhorn:check";
@@ -43,15 +44,14 @@ pub(crate) const MEMORY: &str = "1d";
 /// The labels that identify an alert in all of these series.
 pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
 
-/// The alerts that a release had in an optional group or one of `house`, and that are essential
-/// now.
-pub(crate) const MOVED: [&str; 5] = [
-    "BackupDamaged",
-    "BackupVerifyFailed",
-    "HostDiskFilling",
-    "HostInodesLow",
-    "PiUnderVoltageSinceBoot",
-];
+/// The alerts that the last release had in an optional group or one of `house`, and that are
+/// essential now. Every group pays for a list that is not empty, so empty it after a release.
+const MOVED: &[&str] = &[];
+
+/// [`MOVED`], as the default of a field that tests replace.
+pub(crate) fn moved() -> &'static [&'static str] {
+    MOVED
+}
 
 /// The groups that had them, as a pattern.
 pub(crate) const MOVED_FROM: &str = ".*(optional|house-hosts)";
@@ -65,11 +65,11 @@ pub(crate) struct Memory {
 }
 
 impl Memory {
-    pub(crate) fn of(group: &str) -> Result<Memory> {
+    pub(crate) fn of(group: &Group) -> Result<Memory> {
         let mut memory: Memory = yaml_serde::from_str(include_str!("memory.yaml"))?;
-        let moved = MOVED.join("|");
+        let moved = group.moved.join("|");
         let built_in = [
-            ("name", group),
+            ("name", group.name.as_str()),
             ("memory", MEMORY),
             ("alert", KEY),
             ("moved_names", &moved),
@@ -77,10 +77,14 @@ impl Memory {
         ];
         let built_in = built_in.map(|(name, value)| (name.to_owned(), value.to_owned()));
         let mut names = Names::new(memory.terms.clone().into_iter().chain(built_in));
+        if group.moved.is_empty() {
+            names.set("unless_moved", String::new());
+            names.set("lasted_before_move", String::new());
+        }
         for rule in memory.before.iter_mut().chain(&mut memory.after) {
             rule.expr = names.fill(&rule.expr)?;
             rule.labels
-                .insert("alert_group".to_owned(), group.to_owned());
+                .insert("alert_group".to_owned(), group.name.clone());
         }
         Ok(memory)
     }
@@ -89,4 +93,80 @@ impl Memory {
 /// Sets the label `alert_state`.
 pub(crate) fn with_state(series: &str, state: &str) -> String {
     format!("label_replace({series}, \"alert_state\", \"{state}\", \"\", \"\")")
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use gjallarhorn_rig::chain::peer;
+    use gjallarhorn_rig::place::temporary;
+    use gjallarhorn_rig::wait::DEFAULT_TIMEOUT;
+
+    use super::*;
+    use crate::catalogue::Catalogue;
+    use crate::file::File;
+
+    const HOT: &str = "{alert: Hot, expr: t > 1, for: 10m, identity: [], healthy: t, \
+                       labels: {severity: warning}, annotations: {summary: hot}}";
+
+    /// The rules of a group with the alert `Hot`. They find something only at these times.
+    fn group(name: &str, moved: &'static [&'static str], times: &str) -> crate::file::Group {
+        let text = format!("{{name: {name}, rules: [{HOT}]}}");
+        let source = Group {
+            moved,
+            ..yaml_serde::from_str(&text).unwrap()
+        };
+        let mut group = crate::group(&source).unwrap();
+        for rule in &mut group.rules {
+            rule.expr = format!("({}\n) and on () vector(time()) {times}", rule.expr);
+        }
+        group
+    }
+
+    /// Checks that `Hot` fires, or not, soon after it has moved in the 20th minute of its fault.
+    fn check_after_move(moved: &'static [&'static str], fires: bool) {
+        // One group has a fixed order. The old rules are last: they mark their series as stale.
+        let mut both = group("new", moved, ">= 1200");
+        both.rules
+            .extend(group("old-optional", &[], "< 1200").rules);
+        let rules = File { groups: vec![both] }.text("", &Catalogue::default());
+
+        let test = format!(
+            r#"
+rule_files: [rules.yaml]
+tests:
+  - interval: 1m
+    input_series: [{{series: t, values: 2x30}}]
+    promql_expr_test:
+      - expr: count(ALERTS{{alertstate="firing"}}) or vector(0)
+        eval_time: 22m
+        exp_samples: [{{labels: "{{}}", value: {}}}]
+"#,
+            u8::from(fires)
+        );
+
+        let folder = temporary().unwrap();
+        fs::write(folder.path().join("rules.yaml"), rules.unwrap()).unwrap();
+        fs::write(folder.path().join("test.yaml"), test).unwrap();
+        let promtool = peer("promtool").args(["test", "rules", "test.yaml"]);
+        promtool.within(folder.path()).run(DEFAULT_TIMEOUT).unwrap();
+    }
+
+    #[test]
+    #[ignore = "needs promtool"]
+    fn an_alert_that_is_listed_as_moved_does_not_wait_again() {
+        check_after_move(&["Hot"], true);
+        check_after_move(&[], false);
+    }
+
+    #[test]
+    fn the_rules_look_at_old_groups_only_while_an_alert_moves() {
+        let looks = |moved| {
+            let rules = group("new", moved, "> 0").rules;
+            let old = format!("alert_group=~\"{MOVED_FROM}\"");
+            rules.iter().filter(|rule| rule.expr.contains(&old)).count()
+        };
+        assert_eq!((looks(&[]), looks(&["Hot"])), (0, 2));
+    }
 }

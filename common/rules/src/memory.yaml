@@ -26,6 +26,10 @@ terms:
   fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])
   # What their old group has recorded of the alerts that are now in another one.
   moved: alertname=~"${moved_names}",alert_group=~"${moved_from}"
+  # These two are empty while no alert moves. The first takes an alert from its old group, and the second gives the new one its time.
+  unless_moved: " unless last_over_time(gjallarhorn:alert:last_seen{${moved}}[${memory}])"
+  lasted_before_move: "\n+ on ${alert} group_left () max by ${alert} (last_over_time(gjallarhorn:alert:lasted{${moved}}[1h]))\nor on ${alert} ${new}"
+  new: 0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
   # The right side of a join by alert needs no group.
   any_open: gjallarhorn:alert:open
   any_current: gjallarhorn:current
@@ -48,7 +52,7 @@ terms:
 before:
   # The alerts that were open after the last evaluation, and when each fault was last seen.
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{${group}}[${memory}]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{${moved}}[${memory}])
+    expr: last_over_time(gjallarhorn:alert:last_seen{${group}}[${memory}]) >= 0${unless_moved}
 
   # The same alerts with the labels that their fault had last, and for how many seconds it was seen. Checks match their data with these.
   - record: gjallarhorn:current
@@ -132,11 +136,9 @@ after:
       + on ${alert} group_left () max by ${alert} (${current})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on ${alert} (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
-        + on ${alert} group_left () max by ${alert} (last_over_time(gjallarhorn:alert:lasted{${moved}}[1h]))
-        or on ${alert} 0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
+        ${new}${lasted_before_move}
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on ${alert} 0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
+        or on ${alert} ${new}
       ) unless ignoring (alert_id) ${any_open}
       # Two alerts cannot have the same labels, so this one shows its subject.
       or on ${alert} 0 * group without (alert_state, alert_key) (topk by ${alert} (1, ${fault}))

@@ -34,6 +34,9 @@ pub(crate) struct Group {
     /// Holds for all its alerts, besides their own.
     pub(crate) removed: Option<String>,
     pub(crate) rules: Vec<Alert>,
+    /// The alerts of any group that the last release had in another one.
+    #[serde(skip, default = "crate::memory::moved")]
+    pub(crate) moved: &'static [&'static str],
 }
 
 impl Group {

@@ -14,13 +14,8 @@ groups:
         on (job, instance) gjallarhorn_build_info
         unless on (job, instance, target) backup_target_info
         unless on (job, instance) ${left_out}
-      # The page has no room for series that these rules read. An exporter of an earlier release does not say which.
-      left_out: |-
-        (
-          backup_left_out_targets > 0
-          or backup_left_out_items{what!="details"}
-          or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-        )
+      # The page has no room for series that these rules read.
+      left_out: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"})
       # The targets of which the page has everything. What is not reported about them is not the case.
       read: |-
         (

@@ -65,10 +65,9 @@ groups:
         {{- else if eq . "certificate_expired" }}has an expired cluster.crt
         {{- else if eq . "low_memory" }}has too little memory
         {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}
-      # The exporters on spares and learners. An exporter of an earlier release does not say what its own node is, and is found by its name.
+      # The exporters on spares and learners.
       without_spares: |-
         unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-        unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
       # Nodes are scraped at different times, so each log index is moved on to the present at its own rate.
       index_now: |-
         quorum_raft_last_index + (

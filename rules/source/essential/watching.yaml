@@ -333,8 +333,6 @@ groups:
           )
           and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
           unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or ${behind_gencmd})
-        # Those that an earlier release has begun.
-        while: 0 * max by (job, instance, role, source) ${behind_gencmd}
         condition: time() - gjallarhorn_source_last_success_timestamp_seconds > ${seconds} or gjallarhorn_source_up == 0
         identity: [job, instance, role, source]
         healthy: |-
