@@ -6,5 +6,5 @@ use gjallarhorn_service::config::parse;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     let _ = parse::<gjallarhorn_role_backup::Config>("fuzz", text);
-    let _ = parse::<gjallarhorn_role_quorum::config::Config>("fuzz", text);
+    let _ = parse::<gjallarhorn_role_quorum::Config>("fuzz", text);
 });

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
+use gjallarhorn_role_quorum::etcd_members;
 use gjallarhorn_role_quorum::parse::etcd::{Endpoint, members, status};
-use gjallarhorn_role_quorum::source::etcd::members::from_list;
 
 libfuzzer_sys::fuzz_target!(|message: &[u8]| {
     let Ok(length) = u32::try_from(message.len()) else {
@@ -19,7 +19,7 @@ libfuzzer_sys::fuzz_target!(|message: &[u8]| {
             "no member has the id 0"
         );
     }
-    let members = from_list(&members(&body).unwrap_or_default());
+    let members = etcd_members(&members(&body).unwrap_or_default());
     let endpoints = || {
         members
             .iter()

@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use gjallarhorn_role_zfs::disks::{Layout, Udev, serial_of_page};
+use gjallarhorn_role_zfs::{Layout, Udev, serial_of_page};
 use gjallarhorn_zfs::parse::counters::Counters;
 use gjallarhorn_zfs::parse::kstat;
 

@@ -3,7 +3,7 @@
 
 #![no_main]
 
-use gjallarhorn_role_zfs::disks::Identity;
+use gjallarhorn_role_zfs::Identity;
 use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
 use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::parse::{config, dataset, properties, redundancy, repair};

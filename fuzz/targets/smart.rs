@@ -2,8 +2,8 @@
 
 #![no_main]
 
+use gjallarhorn_role_zfs::smart::Readings;
 use gjallarhorn_role_zfs::smart::parse;
-use gjallarhorn_role_zfs::smart::readings::Readings;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = Readings::parse(bytes);

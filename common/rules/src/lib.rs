@@ -48,15 +48,6 @@ const HEADER: &str = "\
 # missing, also over a restart of Prometheus. Their order matters.
 ";
 
-/// The rule file for the text of a source file.
-///
-/// # Errors
-/// The text is not a source file, or an alert in it is incomplete or uses a name that it does not
-/// define.
-pub fn compile(source: &str) -> Result<String> {
-    default_rules(source, &Catalogue::default())
-}
-
 fn default_rules(source: &str, catalogue: &Catalogue) -> Result<String> {
     let source: source::File = yaml_serde::from_str(source)?;
     let groups = source.groups.iter().map(group).collect::<Result<_>>()?;
@@ -67,7 +58,7 @@ fn default_rules(source: &str, catalogue: &Catalogue) -> Result<String> {
 /// `rules/source`, and of their catalogue and table.
 ///
 /// # Errors
-/// A source cannot be read, or [`compile`] refuses it.
+/// A source cannot be read, or an alert in it is incomplete or uses a name that it does not define.
 pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
     let mut files = Vec::new();
     let mut catalogue = Catalogue::default();
@@ -149,9 +140,10 @@ mod tests {
 
     fn with(keys: &str) -> Result<String> {
         let alert = "alert: Hot, labels: {severity: warning}, annotations: {summary: 'above ${limit} for ${for}'}";
-        compile(&format!(
+        let source = format!(
             "groups: [{{name: g, terms: {{hot: 't > ${{limit}}'}}, rules: [{{{alert}, {keys}}}]}}]"
-        ))
+        );
+        default_rules(&source, &Catalogue::default())
     }
 
     fn error(keys: &str) -> String {

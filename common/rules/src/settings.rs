@@ -146,7 +146,7 @@ impl Values {
 
     /// Whether a number, the waiting time or the severity is set.
     #[must_use]
-    pub fn changes_something(&self) -> bool {
+    pub(crate) fn changes_something(&self) -> bool {
         !self.numbers.is_empty() || self.wait.is_some() || self.severity.is_some()
     }
 }

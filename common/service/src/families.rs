@@ -1,7 +1,7 @@
 //! The metrics by which every program reports its own health and that of its sources.
 
 /// The states of a source: `ok`, one of [`FailureKind`](crate::FailureKind), or [`WAITING`].
-pub const STATES: &[&str] = &[
+pub(crate) const STATES: &[&str] = &[
     "ok",
     "absent",
     "denied",
@@ -16,7 +16,7 @@ pub const STATES: &[&str] = &[
 ];
 
 /// The state of an item that is due and gets no thread.
-pub const WAITING: &str = "waiting";
+pub(crate) const WAITING: &str = "waiting";
 
 gjallarhorn_metrics::families! {
     /// Version of the running program, value 1.

@@ -17,11 +17,11 @@ use crate::{log, systemd};
 /// Reads the configuration again and applies it: first it creates everything that can fail, then it
 /// replaces the old state. Returns one line that says what changed. It may block, because it runs
 /// on a worker thread, never twice at the same time.
-pub type Reloader = Box<dyn FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send>;
+pub(crate) type Reloader = Box<dyn FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send>;
 
 /// A reload that takes longer is reported as failed, although it continues and may still take
 /// effect.
-pub const RELOAD_DEADLINE: Duration = Duration::from_secs(30);
+pub(crate) const RELOAD_DEADLINE: Duration = Duration::from_secs(30);
 
 /// How long the program waits at its end for the last log lines.
 const LOG_FLUSH: Duration = Duration::from_millis(500);

@@ -4,7 +4,7 @@ use std::fmt;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::{Arc, Mutex};
 
-use gjallarhorn_role_quorum::exporter::MEMBERS_PATH;
+use gjallarhorn_role_quorum::MEMBERS_PATH;
 use gjallarhorn_service::http::{Answer, Head};
 use gjallarhorn_service::lock;
 use ipnet::IpNet;

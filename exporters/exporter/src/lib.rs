@@ -14,7 +14,7 @@ mod explanations;
 mod manager;
 mod paths;
 mod refusal;
-pub mod registry;
+mod registry;
 mod routes;
 mod seen_roles;
 mod selection;
@@ -29,6 +29,7 @@ use gjallarhorn_metrics::Definition;
 
 use cli::Cli;
 use paths::Paths;
+pub use registry::ROLES;
 
 /// Runs the program. `state_directory` is the variable `STATE_DIRECTORY`, which systemd sets.
 #[must_use]

@@ -79,14 +79,14 @@ macro_rules! roles {
 }
 
 roles! {
-    zfs: gjallarhorn_role_zfs::exporter::ZfsExporter,
-    node: gjallarhorn_role_node::exporter::NodeExporter,
-    pi: gjallarhorn_role_pi::exporter::PiExporter,
-    quorum: gjallarhorn_role_quorum::exporter::QuorumExporter,
+    zfs: gjallarhorn_role_zfs::ZfsExporter,
+    node: gjallarhorn_role_node::NodeExporter,
+    pi: gjallarhorn_role_pi::PiExporter,
+    quorum: gjallarhorn_role_quorum::QuorumExporter,
     backup: gjallarhorn_role_backup::BackupExporter,
-    house: gjallarhorn_role_house::exporter::HouseExporter,
-    smart: gjallarhorn_role_zfs::smart::exporter::SmartExporter,
-    host: gjallarhorn_role_node::host::exporter::HostExporter,
+    house: gjallarhorn_role_house::HouseExporter,
+    smart: gjallarhorn_role_zfs::smart::SmartExporter,
+    host: gjallarhorn_role_node::host::HostExporter,
 }
 
 /// A role with its place in the configuration file.
@@ -233,8 +233,7 @@ mod tests {
     #[test]
     fn a_role_may_change_only_its_own_section() {
         let settings: Settings = config::parse("", "zfs: {interval: 1m}").unwrap();
-        let section =
-            |text| only_change::<gjallarhorn_role_house::exporter::HouseExporter>(&settings, text);
+        let section = |text| only_change::<gjallarhorn_role_house::HouseExporter>(&settings, text);
         assert!(
             section("{zfs: {interval: 1m}, house: {network: {}}}")
                 .unwrap()

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use gjallarhorn_role_quorum::exporter::{MEMBERS_PATH, REPORT_PATH, SAFE_TO_STOP_PATH};
+use gjallarhorn_role_quorum::{MEMBERS_PATH, REPORT_PATH, SAFE_TO_STOP_PATH};
 use gjallarhorn_service::http::{About, Answer, Head, Method, Site};
 
 use crate::clients::is_this_host;

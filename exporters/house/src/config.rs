@@ -100,7 +100,7 @@ pub struct UpsAddress {
 }
 
 /// The port of `upsd`.
-pub const NUT_PORT: u16 = 3493;
+pub(crate) const NUT_PORT: u16 = 3493;
 
 impl TryFrom<String> for UpsAddress {
     type Error = String;
@@ -139,7 +139,7 @@ pub struct Website {
 impl Website {
     /// The value of the label `target`: the host and the path, without what is usual.
     #[must_use]
-    pub fn target(&self) -> String {
+    pub(crate) fn target(&self) -> String {
         let port = if self.port == usual_port(self.tls) {
             String::new()
         } else {

@@ -12,7 +12,7 @@ use crate::source::{network, ups};
 /// The lines of the section `house:` for what this host has and `config` does not name; empty if
 /// there is nothing. Blocks for a few seconds at most.
 #[must_use]
-pub fn section(config: &Config, root: &Path) -> String {
+pub(crate) fn section(config: &Config, root: &Path) -> String {
     let mut lines = String::new();
     let upses = ups::names("localhost", NUT_PORT).unwrap_or_default();
     if config.ups.is_empty() && !upses.is_empty() {
@@ -48,7 +48,7 @@ pub fn section(config: &Config, root: &Path) -> String {
 
 /// What `discover house` prints: the section, with a line for websites, which nobody can guess.
 #[must_use]
-pub fn text(config: &Config, root: &Path) -> String {
+pub(crate) fn text(config: &Config, root: &Path) -> String {
     let section = section(config, root);
     let websites = "  # Your websites, such as https://cloud.example.org\n  # websites: []\n";
     match (section.is_empty(), config.websites.is_empty()) {

@@ -14,9 +14,9 @@ use gjallarhorn_service::role::{Poll, Propose, Role};
 use gjallarhorn_service::setup::{ConfigFile, Edit, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
-pub use crate::config::Config;
+use crate::config::Config;
 use crate::explain;
-pub use crate::families::TABLE;
+use crate::families::TABLE;
 use crate::role::{ECC, EXT4, House, NETWORK, UPS, WEBSITES};
 use crate::source::{filesystems, memory, network};
 

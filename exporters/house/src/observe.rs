@@ -37,7 +37,7 @@ pub(crate) fn filesystems(filesystems: &[Filesystem], mount_points: &[(&str, Str
 
 /// Whether errors of the memory are reported.
 #[must_use]
-pub fn memory(is_reported: Option<bool>) -> Snapshot {
+pub(crate) fn memory(is_reported: Option<bool>) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
     samples.push_some(&ECC_REPORTED, [], is_reported);
     samples.finish()
@@ -45,7 +45,7 @@ pub fn memory(is_reported: Option<bool>) -> Snapshot {
 
 /// A UPS; `None` if it cannot be read.
 #[must_use]
-pub fn ups(name: &str, ups: Option<&Ups>) -> Snapshot {
+pub(crate) fn ups(name: &str, ups: Option<&Ups>) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
     samples.push(&UPS_UP, [name], ups.is_some());
     let Some(ups) = ups else {
@@ -63,7 +63,7 @@ pub fn ups(name: &str, ups: Option<&Ups>) -> Snapshot {
 /// The outcome of probes. Those of one target, such as `http://` and `https://` of one host, have
 /// one series, and it shows the worst of them.
 #[must_use]
-pub fn probes(probes: &[Probe]) -> Snapshot {
+pub(crate) fn probes(probes: &[Probe]) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
     let mut seen = BTreeSet::new();
     for Probe { layer, target, .. } in probes {

@@ -22,20 +22,20 @@ use crate::source::{memory, ups, website};
 pub(crate) mod tests;
 
 /// The role's name.
-pub const NAME: &str = "house";
+pub(crate) const NAME: &str = "house";
 /// The source of the errors of file systems.
-pub const EXT4: &str = "ext4";
+pub(crate) const EXT4: &str = "ext4";
 /// The source of the state of ECC memory.
-pub const ECC: &str = "ecc";
+pub(crate) const ECC: &str = "ecc";
 /// The source of the state of UPSes. Each is an item.
-pub const UPS: &str = "ups";
+pub(crate) const UPS: &str = "ups";
 /// The source of the probes of the network.
-pub const NETWORK: &str = "network";
+pub(crate) const NETWORK: &str = "network";
 /// The source of the probes of websites.
-pub const WEBSITES: &str = "websites";
+pub(crate) const WEBSITES: &str = "websites";
 
 /// The house role.
-pub struct House {
+pub(crate) struct House {
     pub(crate) config: Config,
     pub(crate) root: Root,
     pub(crate) results: Results,

@@ -2,14 +2,14 @@
 
 /// The count, and the last reading.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ActivationCounter {
+pub(crate) struct ActivationCounter {
     last: Option<bool>,
     activations: u64,
 }
 
 impl ActivationCounter {
     /// Adds a reading. The first one does not count, because swap may have been on before.
-    pub fn add(&mut self, is_on: bool) {
+    pub(crate) fn add(&mut self, is_on: bool) {
         if self.last == Some(false) && is_on {
             self.activations += 1;
         }
@@ -18,7 +18,7 @@ impl ActivationCounter {
 
     /// How often swap went from off to on; `None` before the first reading.
     #[must_use]
-    pub fn count(&self) -> Option<u64> {
+    pub(crate) fn count(&self) -> Option<u64> {
         self.last.map(|_| self.activations)
     }
 }

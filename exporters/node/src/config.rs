@@ -44,7 +44,7 @@ impl Default for Config {
 impl Config {
     /// The name of the Kubernetes node, if it is configured and the environment variable is set.
     #[must_use]
-    pub fn node_name(&self, environment: Environment<'_>) -> Option<String> {
+    pub(crate) fn node_name(&self, environment: Environment<'_>) -> Option<String> {
         let name = self.node_name.as_deref()?;
         match name.strip_prefix("env:") {
             Some(variable) => environment(variable).filter(|name| !name.is_empty()),
@@ -54,7 +54,7 @@ impl Config {
 
     /// The checks to leave out.
     #[must_use]
-    pub fn ignored(&self) -> Vec<Check> {
+    pub(crate) fn ignored(&self) -> Vec<Check> {
         self.ignore.iter().map(|ignored| ignored.0).collect()
     }
 }

@@ -13,9 +13,9 @@ use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{Poll, Role};
 use gjallarhorn_service::{Failure, Timestamp, secret};
 
-pub use crate::config::Config;
+use crate::config::Config;
 use crate::explain;
-pub use crate::families::TABLE;
+use crate::families::TABLE;
 use crate::role::{KERNEL, NAMES, Node, RESTORERS, SWAP_WATCH, SWAPS};
 use crate::source::kernel;
 

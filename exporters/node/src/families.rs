@@ -19,7 +19,7 @@ const BROUGHT_BY: &[&str] = &const {
 };
 
 /// The swap device was turned on by hand, or by something that is not known here.
-pub const UNKNOWN: &str = "unknown";
+pub(crate) const UNKNOWN: &str = "unknown";
 
 families! {
     /// 1 if the host passes the check, 0 if not. No sample if the check does not apply, is ignored

@@ -32,20 +32,20 @@ pub(crate) use readings::{Reading, Readings, Restorers};
 pub(crate) mod tests;
 
 /// The role's name.
-pub const NAME: &str = "node";
+pub(crate) const NAME: &str = "node";
 /// The source of the swap devices at each scrape.
-pub const SWAPS: &str = "swaps";
+pub(crate) const SWAPS: &str = "swaps";
 /// The source of the swap devices when they have changed.
-pub const SWAP_WATCH: &str = "swap_watch";
+pub(crate) const SWAP_WATCH: &str = "swap_watch";
 /// The source of the kernel's properties. Its items are those that could not be read.
-pub const KERNEL: &str = "kernel";
+pub(crate) const KERNEL: &str = "kernel";
 /// The source of the names of the host. Its items are those that could not be read.
-pub const NAMES: &str = "names";
+pub(crate) const NAMES: &str = "names";
 /// The source of what turns swap on at boot. Its items are those that could not be checked.
-pub const RESTORERS: &str = "restorers";
+pub(crate) const RESTORERS: &str = "restorers";
 
 /// The node role.
-pub struct Node {
+pub(crate) struct Node {
     pub(crate) config: Config,
     pub(crate) root: Root,
     pub(crate) results: Results,

@@ -5,7 +5,7 @@ use crate::parse::swaps::Device;
 
 /// Something that turns swap on at boot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cause {
+pub(crate) struct Cause {
     /// The kind of cause.
     pub by: Restorer,
     /// The device that it turns on.
@@ -16,7 +16,7 @@ pub struct Cause {
 
 /// Which device a cause turns on, as far as its files say.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Activates {
+pub(crate) enum Activates {
     /// The device or file of this path.
     Device(String),
     /// Some device of this kind.
@@ -28,7 +28,7 @@ pub enum Activates {
 impl Activates {
     /// The path, if it is known.
     #[must_use]
-    pub fn device(&self) -> Option<&str> {
+    pub(crate) fn device(&self) -> Option<&str> {
         match self {
             Activates::Device(path) => Some(path),
             Activates::Some(_) | Activates::Anything => None,
@@ -48,7 +48,7 @@ impl Activates {
 /// The cause of a device: one that names it, otherwise one for devices of its kind. If several
 /// match, the first in the order of [`Restorer`].
 #[must_use]
-pub fn activated_by<'c>(
+pub(crate) fn activated_by<'c>(
     device: &Device,
     causes: impl Iterator<Item = &'c Cause>,
 ) -> Option<Restorer> {

@@ -6,7 +6,7 @@ use crate::parse::answer::Device;
 
 /// The device to give access to, of those in `folder` (`/dev`); `None` if the kernel has none.
 #[must_use]
-pub fn device(folder: &Path) -> Option<Device> {
+pub(crate) fn device(folder: &Path) -> Option<Device> {
     [Device::Gencmd, Device::Vcio]
         .into_iter()
         .find(|device| folder.join(device.name()).exists())
@@ -14,7 +14,7 @@ pub fn device(folder: &Path) -> Option<Device> {
 
 /// The rule of udev that gives a device to the group video.
 #[must_use]
-pub fn udev_rule(device: Device) -> String {
+pub(crate) fn udev_rule(device: Device) -> String {
     format!(
         "KERNEL==\"{}\", GROUP=\"video\", MODE=\"0660\"",
         device.name()
@@ -23,7 +23,7 @@ pub fn udev_rule(device: Device) -> String {
 
 /// What a person should know before that.
 #[must_use]
-pub fn warning(device: Device) -> Option<&'static str> {
+pub(crate) fn warning(device: Device) -> Option<&'static str> {
     (device == Device::Vcio)
         .then_some("Whoever may open this device can also change the firmware's settings.")
 }

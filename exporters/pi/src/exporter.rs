@@ -12,9 +12,9 @@ use gjallarhorn_service::role::{ChildMain, Poll, Role, Unread};
 use gjallarhorn_service::setup::{Right, Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, Timestamp, child};
 
-pub use crate::config::Config;
+use crate::config::Config;
 use crate::explain;
-pub use crate::families::TABLE;
+use crate::families::TABLE;
 use crate::polls::{self, Cooling, FirmwarePoll, HOURLY, MINUTELY, Sampler};
 use crate::role::{
     BOARD, BOOTLOADER, CPUFREQ, DEVICETREE, FAN, FIRMWARE, GENCMD, HWMON_VOLT, PMIC, PSU, Pi, RTC,

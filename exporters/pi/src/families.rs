@@ -12,11 +12,11 @@ use gjallarhorn_metrics::families;
 use crate::parse::throttle::Condition;
 
 /// The devices that can answer text commands.
-pub const DEVICES: &[&str] = &["vcio_gencmd", "vcio", "none"];
+pub(crate) const DEVICES: &[&str] = &["vcio_gencmd", "vcio", "none"];
 /// The limits of a temperature.
-pub const LIMITS: &[&str] = &["throttle_start", "throttle_hard", "soft", "critical"];
+pub(crate) const LIMITS: &[&str] = &["throttle_start", "throttle_hard", "soft", "critical"];
 /// The reasons for a reset of a Raspberry Pi 5, in the order of the bits of `power_reset`.
-pub const RESETS: &[&str] = &[
+pub(crate) const RESETS: &[&str] = &[
     "over_voltage",
     "under_voltage",
     "over_temperature",

@@ -1,26 +1,30 @@
 //! The pi role: temperature, throttling and power of a Raspberry Pi as metrics.
 //!
-//! - [`families`]: the table of all its metrics. Start here.
+//! - `families`: the table of all its metrics. Start here.
 //! - [`parse`]: parses the answers of the firmware, files of sysfs and the device tree; pure.
-//! - [`observe`]: makes samples from the values, and counts events between two scrapes; pure.
-//! - [`source`]: reads files, and asks the firmware through a child process, so that only the child
+//! - `observe`: makes samples from the values, and counts events between two scrapes; pure.
+//! - `source`: reads files, and asks the firmware through a child process, so that only the child
 //!   can hang.
-//! - [`polls`]: the sampler that runs once a second, and the slower polls, each on its own thread.
-//! - [`role`]: the data that the polls share.
-//! - [`exporter`]: the interface of the role for the program, with the list of polls.
-//! - [`access`]: the rights for the firmware's device. [`record`]: a recording for `--root`.
+//! - `polls`: the sampler that runs once a second, and the slower polls, each on its own thread.
+//! - `role`: the data that the polls share.
+//! - `exporter`: the interface of the role for the program, with the list of polls.
+//! - `access`: the rights for the firmware's device. `record`: a recording for `--root`.
 //!
 //! The alerts and their texts are in `rules/`.
 
-pub mod access;
-pub mod config;
+mod access;
+mod config;
 mod explain;
-pub mod exporter;
-pub mod families;
-pub mod observe;
+mod exporter;
+mod families;
+mod observe;
 pub mod parse;
 mod polls;
-pub mod record;
-pub mod role;
+mod record;
+mod role;
 mod setup;
-pub mod source;
+mod source;
+
+pub use config::Config;
+pub use exporter::PiExporter;
+pub use record::record;

@@ -4,8 +4,8 @@
 //! - [`counters`]: events and times that the sampler counts between two scrapes.
 //! - [`stall`]: detects a fan that stands still.
 
-pub mod counters;
-pub mod stall;
+pub(crate) mod counters;
+pub(crate) mod stall;
 
 use gjallarhorn_metrics::{Cumulative, Snapshot, SnapshotBuilder};
 
@@ -17,11 +17,11 @@ use crate::parse::throttle::Condition;
 use counters::{BOUNDS, Counters, Sample};
 
 /// At most this many series in one snapshot; a board has far fewer.
-pub const SERIES_LIMIT: usize = 500;
+pub(crate) const SERIES_LIMIT: usize = 500;
 
 /// The values for the samples.
 #[derive(Debug)]
-pub struct Live<'a> {
+pub(crate) struct Live<'a> {
     /// The counters since the start of the exporter.
     pub counters: &'a Counters,
     /// The last values of the sampler, if they are recent.
@@ -34,7 +34,7 @@ pub struct Live<'a> {
 
 /// The samples of the sampler: its last values and its counters.
 #[must_use]
-pub fn live(live: &Live<'_>) -> Snapshot {
+pub(crate) fn live(live: &Live<'_>) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     if live.counters.samples > 0 {
         let device = live.device.map_or("none", Device::name);
@@ -105,7 +105,7 @@ pub(crate) const THROTTLE_RANGE: f64 = 5.0;
 
 /// Clocks, voltages and limits from the firmware. Unknown values are left out.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct FirmwareValues {
+pub(crate) struct FirmwareValues {
     /// Frequency of each clock, Hz; 0 if it is off.
     pub clocks: Vec<(&'static str, f64)>,
     /// Voltage of each rail, V.
@@ -118,7 +118,7 @@ pub struct FirmwareValues {
 
 /// Settings of the firmware.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct FirmwareSettings {
+pub(crate) struct FirmwareSettings {
     /// The highest frequency of the CPU, Hz.
     pub arm_max: Option<f64>,
     /// The hard temperature limit, °C.
@@ -131,7 +131,7 @@ pub struct FirmwareSettings {
 
 /// The samples of the firmware's values.
 #[must_use]
-pub fn firmware(values: &FirmwareValues) -> Snapshot {
+pub(crate) fn firmware(values: &FirmwareValues) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     let settings = &values.settings;
     for (clock, hertz) in values.clocks.iter().filter(|(_, hertz)| *hertz > 0.0) {
@@ -163,7 +163,7 @@ pub fn firmware(values: &FirmwareValues) -> Snapshot {
 
 /// The samples of the power chip's readings.
 #[must_use]
-pub fn pmic(adc: &Adc) -> Snapshot {
+pub(crate) fn pmic(adc: &Adc) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     out.push_some(&f::SUPPLY_VOLTS, [], adc.volts.get(INPUT).copied());
     for (rail, volts) in adc.volts.iter().filter(|(rail, _)| *rail != INPUT) {
@@ -178,7 +178,7 @@ pub fn pmic(adc: &Adc) -> Snapshot {
 
 /// The sample of the requested CPU frequency, Hz.
 #[must_use]
-pub fn cpufreq(requested: Option<u64>) -> Snapshot {
+pub(crate) fn cpufreq(requested: Option<u64>) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     out.push_some(&f::CLOCK_REQUESTED, ["arm"], requested);
     out.finish()
@@ -186,7 +186,7 @@ pub fn cpufreq(requested: Option<u64>) -> Snapshot {
 
 /// A fan.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Fan {
+pub(crate) struct Fan {
     /// The name of its driver, with a number from the second fan of the same name on.
     pub name: String,
     /// Revolutions per minute, if it has a tachometer.
@@ -199,7 +199,7 @@ pub struct Fan {
 
 /// A cooling device.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cooler {
+pub(crate) struct Cooler {
     /// Its type, with a number from the second device of the same type on.
     pub name: String,
     /// Its current state.
@@ -210,7 +210,7 @@ pub struct Cooler {
 
 /// The cooling of the board.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Cooling {
+pub(crate) struct Cooling {
     /// Its fans.
     pub fans: Vec<Fan>,
     /// Its cooling devices.
@@ -223,7 +223,7 @@ pub struct Cooling {
 
 /// The samples of the cooling.
 #[must_use]
-pub fn cooling(cooling: &Cooling) -> Snapshot {
+pub(crate) fn cooling(cooling: &Cooling) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     for fan in &cooling.fans {
         out.push_some(&f::FAN_RPM, [&fan.name], fan.rpm);
@@ -245,7 +245,7 @@ pub fn cooling(cooling: &Cooling) -> Snapshot {
 
 /// A temperature sensor outside the chip.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Sensor {
+pub(crate) struct Sensor {
     /// Its name, for the label.
     pub name: String,
     /// Its temperature, °C.
@@ -256,7 +256,7 @@ pub struct Sensor {
 
 /// The samples of the other sensors.
 #[must_use]
-pub fn sensors(sensors: &[Sensor]) -> Snapshot {
+pub(crate) fn sensors(sensors: &[Sensor]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     for sensor in sensors {
         out.push_some(&f::TEMPERATURE, [&sensor.name], sensor.celsius);
@@ -271,7 +271,7 @@ pub fn sensors(sensors: &[Sensor]) -> Snapshot {
 
 /// The samples of the clock's battery: its voltage and its charging voltage, V.
 #[must_use]
-pub fn rtc(battery: Option<f64>, charge: Option<f64>) -> Snapshot {
+pub(crate) fn rtc(battery: Option<f64>, charge: Option<f64>) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     out.push_some(&f::RTC_BATTERY, [], battery);
     out.push_some(&f::RTC_CHARGE, [], charge);
@@ -280,7 +280,7 @@ pub fn rtc(battery: Option<f64>, charge: Option<f64>) -> Snapshot {
 
 /// Values of the device tree. Missing properties are `None`.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Tree {
+pub(crate) struct Tree {
     /// The board.
     pub board: Board,
     /// The running kernel's release; empty if it is unknown.
@@ -299,7 +299,7 @@ pub struct Tree {
 
 /// The samples of the device tree.
 #[must_use]
-pub fn tree(tree: &Tree) -> Snapshot {
+pub(crate) fn tree(tree: &Tree) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     board(&tree.board, &tree.kernel, &mut out);
     out.push_some(&f::BOOTLOADER_BUILD, [], tree.bootloader);

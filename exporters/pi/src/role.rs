@@ -22,43 +22,43 @@ use crate::source::machine::Machine;
 mod tests;
 
 /// The role's name.
-pub const NAME: &str = "pi";
+pub(crate) const NAME: &str = "pi";
 /// Whether this is a Raspberry Pi.
-pub const BOARD: &str = "board";
+pub(crate) const BOARD: &str = "board";
 /// All values of the sampler.
-pub const SAMPLER: &str = "sampler";
+pub(crate) const SAMPLER: &str = "sampler";
 /// The firmware's text command for the throttle bits.
-pub const GENCMD: &str = "gencmd";
+pub(crate) const GENCMD: &str = "gencmd";
 /// The firmware's property tags.
-pub const TAG: &str = "tag";
+pub(crate) const TAG: &str = "tag";
 /// The kernel's under-voltage alarm.
-pub const HWMON_VOLT: &str = "hwmon_volt";
+pub(crate) const HWMON_VOLT: &str = "hwmon_volt";
 /// The chip's temperature, measured by the kernel.
-pub const THERMAL: &str = "thermal";
+pub(crate) const THERMAL: &str = "thermal";
 /// The firmware's clocks, voltages and limits.
-pub const FIRMWARE: &str = "firmware";
+pub(crate) const FIRMWARE: &str = "firmware";
 /// The power chip of a Raspberry Pi 5.
-pub const PMIC: &str = "pmic";
+pub(crate) const PMIC: &str = "pmic";
 /// The CPU frequency that the kernel requested.
-pub const CPUFREQ: &str = "cpufreq";
+pub(crate) const CPUFREQ: &str = "cpufreq";
 /// Fans, cooling devices and trip points.
-pub const FAN: &str = "fan";
+pub(crate) const FAN: &str = "fan";
 /// Other temperatures.
-pub const SENSORS: &str = "sensors";
+pub(crate) const SENSORS: &str = "sensors";
 /// The battery of the real-time clock.
-pub const RTC: &str = "rtc";
+pub(crate) const RTC: &str = "rtc";
 /// The device tree.
-pub const DEVICETREE: &str = "devicetree";
+pub(crate) const DEVICETREE: &str = "devicetree";
 /// The power supply, in the device tree.
-pub const PSU: &str = "psu";
+pub(crate) const PSU: &str = "psu";
 /// The bootloader, in the device tree.
-pub const BOOTLOADER: &str = "bootloader";
+pub(crate) const BOOTLOADER: &str = "bootloader";
 
 /// The sampler's last values are too old after this many intervals.
 const MAX_SAMPLE_AGE: u32 = 5;
 
 /// The pi role.
-pub struct Pi {
+pub(crate) struct Pi {
     pub(crate) config: Config,
     pub(crate) machine: Machine,
     pub(crate) firmware: Firmware,

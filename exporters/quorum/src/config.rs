@@ -112,19 +112,19 @@ pub struct Exporters {
 impl Exporters {
     /// Whether any exporter is asked.
     #[must_use]
-    pub fn is_on(&self) -> bool {
+    pub(crate) fn is_on(&self) -> bool {
         self.enabled != Some(false)
     }
 
     /// Whether the configuration says where the exporters are.
     #[must_use]
-    pub fn is_configured(&self) -> bool {
+    pub(crate) fn is_configured(&self) -> bool {
         self.port.is_some() || !self.addresses.is_empty()
     }
 
     /// Whether the configuration says how they are trusted, or how they trust this one.
     #[must_use]
-    pub fn has_credentials(&self) -> bool {
+    pub(crate) fn has_credentials(&self) -> bool {
         self.ca_file.is_some() || self.credentials_file.is_some()
     }
 }

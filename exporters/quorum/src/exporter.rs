@@ -16,18 +16,15 @@ use gjallarhorn_service::secret::environment;
 use gjallarhorn_service::setup::Right;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
-pub use crate::config::Config;
+use crate::config::Config;
 use crate::explain;
-pub use crate::families::TABLE;
+use crate::families::TABLE;
 use crate::model::NodeKind;
-pub use crate::role::SAFE_TO_STOP_PATH;
 use crate::role::{Quorum, polls};
 use crate::source::etcd::access::Settings;
-pub use crate::source::etcd::access::{Distribution, NO_CREDENTIAL};
 use crate::source::identity::IdentityFiles;
 use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::Discovery;
-pub use crate::source::peer_exporters::{MEMBERS_PATH, PATH as REPORT_PATH};
 
 /// The role `quorum`, for the list of roles.
 #[derive(Clone, Copy, Debug)]

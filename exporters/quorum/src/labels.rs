@@ -3,19 +3,19 @@
 use gjallarhorn_metrics::label_values;
 
 /// The datastores that are supported.
-pub const BACKENDS: &[&str] = &[DQLITE, ETCD];
+pub(crate) const BACKENDS: &[&str] = &[DQLITE, ETCD];
 /// The datastore of MicroK8s with the addon ha-cluster.
-pub const DQLITE: &str = "dqlite";
+pub(crate) const DQLITE: &str = "dqlite";
 /// That of MicroK8s without it, of k3s and of kubeadm.
-pub const ETCD: &str = "etcd";
+pub(crate) const ETCD: &str = "etcd";
 /// The roles of members. Only dqlite has standbys and spares, and only etcd has learners.
-pub const ROLES: &[&str] = &["voter", "standby", "spare", LEARNER];
+pub(crate) const ROLES: &[&str] = &["voter", "standby", "spare", LEARNER];
 /// A member of etcd that stores the log and does not vote.
-pub const LEARNER: &str = "learner";
+pub(crate) const LEARNER: &str = "learner";
 /// Phases of a connection.
-pub const PHASES: &[&str] = &["resolve", "connect", "tls"];
+pub(crate) const PHASES: &[&str] = &["resolve", "connect", "tls"];
 /// Certificates whose expiry is reported.
-pub const CERTIFICATES: &[&str] = &[
+pub(crate) const CERTIFICATES: &[&str] = &[
     "cluster.crt",
     "server.crt",
     "ca.crt",
@@ -35,7 +35,7 @@ pub const CERTIFICATES: &[&str] = &[
     "etcd-client.crt",
 ];
 /// Those of a worker. The last exists only in a cluster with etcd.
-pub const WORKER_CERTIFICATES: &[&str] = &[
+pub(crate) const WORKER_CERTIFICATES: &[&str] = &[
     "kubelet.crt",
     "proxy.crt",
     "ca.remote.crt",
@@ -43,7 +43,7 @@ pub const WORKER_CERTIFICATES: &[&str] = &[
 ];
 /// Checks of this node's identity: its address is one of this machine's, its address can be
 /// resolved, it is in the member list, and `cluster.yaml` is up to date.
-pub const IDENTITY_CHECKS: &[&str] = &[
+pub(crate) const IDENTITY_CHECKS: &[&str] = &[
     "address_local",
     "address_resolvable",
     "in_table",
@@ -51,7 +51,7 @@ pub const IDENTITY_CHECKS: &[&str] = &[
 ];
 
 /// The services of MicroK8s' snap, as `snapcraft.yaml` names them after `daemon-` (1.19 to 1.34).
-pub const SERVICES: &[&str] = &[
+pub(crate) const SERVICES: &[&str] = &[
     "apiserver-kicker",
     "apiserver-proxy",
     "cluster-agent",
@@ -62,11 +62,11 @@ pub const SERVICES: &[&str] = &[
     "kubelite",
 ];
 /// Resources that a service may wait for.
-pub const RESOURCES: &[&str] = &["cpu", "memory", "io"];
+pub(crate) const RESOURCES: &[&str] = &["cpu", "memory", "io"];
 
 label_values! {
     /// Whose member list is used, best first.
-    pub enum Authority {
+    pub(crate) enum Authority {
         /// That of the confirmed leader.
         Leader = "leader",
         /// That of another voter.
@@ -83,7 +83,7 @@ label_values! {
 
 label_values! {
     /// Why one more failure is not survived; the first that applies.
-    pub enum HaReason {
+    pub(crate) enum HaReason {
         /// It is survived.
         Ok = "ok",
         /// This node is a worker and has no datastore.
@@ -116,7 +116,7 @@ label_values! {
 label_values! {
     /// Why a member does not answer; the first that applies. What a start does not repair comes
     /// first.
-    pub enum DownCause {
+    pub(crate) enum DownCause {
         /// Its address in the cluster is not one of its host's.
         AddressChanged = "address_changed",
         /// Entries are missing in its log.
@@ -135,7 +135,7 @@ label_values! {
 impl DownCause {
     /// The cause and what to do, as part of a sentence.
     #[must_use]
-    pub fn describe(self, node: &str) -> String {
+    pub(crate) fn describe(self, node: &str) -> String {
         match self {
             DownCause::AddressChanged => {
                 format!("{node} no longer has the IP address that it joined with, give it back")
@@ -183,7 +183,7 @@ const fn followed_by<const N: usize>(
 
 label_values! {
     /// The state of a log segment.
-    pub enum SegmentState {
+    pub(crate) enum SegmentState {
         /// It is being written, or ready for it.
         Open = "open",
         /// It is full; its name has its first and last index.
@@ -208,7 +208,7 @@ label_values! {
 impl ApiFault {
     /// The fault as the predicate of a sentence.
     #[must_use]
-    pub fn describe(self) -> &'static str {
+    pub(crate) fn describe(self) -> &'static str {
         match self {
             ApiFault::Down => "does not run",
             ApiFault::Timeout => "does not respond",
@@ -220,7 +220,7 @@ impl ApiFault {
 
 label_values! {
     /// What a node does in the cluster, whatever its labels say.
-    pub enum Duty {
+    pub(crate) enum Duty {
         /// It has an API server.
         ControlPlane = "control_plane",
         /// It only runs pods.
@@ -234,7 +234,7 @@ label_values! {
 
 label_values! {
     /// How members and Nodes disagree.
-    pub enum Mismatch {
+    pub(crate) enum Mismatch {
         /// A member has no Node.
         NoNode = "no_node",
         /// A Node of the control plane is no member.
@@ -246,7 +246,7 @@ label_values! {
 
 label_values! {
     /// The kind of a failed probe: the label `reason` of `quorum_peer_failures_total`.
-    pub enum PeerFailure {
+    pub(crate) enum PeerFailure {
         /// No response in time: the host is off, its network is down, or dqlite is frozen.
         Timeout = "timeout",
         /// The host is up, but nothing listens on the port.

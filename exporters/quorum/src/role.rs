@@ -39,21 +39,21 @@ use on_demand::OnDemandPolls;
 use saved_state::{SavedState, StateStore};
 
 /// The role's name.
-pub const NAME: &str = "quorum";
+pub(crate) const NAME: &str = "quorum";
 /// The poll that probes the dqlite members.
-pub const DQLITE_POLL: &str = "dqlite";
+pub(crate) const DQLITE_POLL: &str = "dqlite";
 /// The poll that probes the members of etcd.
-pub const ETCD_POLL: &str = "etcd";
+pub(crate) const ETCD_POLL: &str = "etcd";
 /// The poll that reads this node's Raft folder.
-pub const RAFT_POLL: &str = "raft";
+pub(crate) const RAFT_POLL: &str = "raft";
 /// The poll that reads MicroK8s' files; its items are files.
-pub const MICROK8S_POLL: &str = "microk8s";
+pub(crate) const MICROK8S_POLL: &str = "microk8s";
 /// The poll that asks snapd for the channel.
-pub const SNAPD_POLL: &str = "snapd";
+pub(crate) const SNAPD_POLL: &str = "snapd";
 /// The poll that fetches the reports of the other nodes' exporters.
-pub const EXPORTERS_POLL: &str = "exporters";
+pub(crate) const EXPORTERS_POLL: &str = "exporters";
 /// The poll that asks the API servers of Kubernetes.
-pub const KUBERNETES_POLL: &str = "kubernetes";
+pub(crate) const KUBERNETES_POLL: &str = "kubernetes";
 
 /// How long another exporter's request waits for a new round of probes, as a multiple of
 /// `deadline`. That exporter gives up after four.
@@ -62,7 +62,7 @@ const PROBE_DEADLINES: u32 = 3;
 const DISK_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The quorum role.
-pub struct Quorum {
+pub(crate) struct Quorum {
     pub(crate) shared: Arc<Shared>,
 }
 

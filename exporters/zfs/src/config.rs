@@ -1,6 +1,6 @@
 //! The section `zfs:` of the configuration file.
 
-pub mod datasets;
+pub(crate) mod datasets;
 
 use std::time::Duration;
 
@@ -70,7 +70,7 @@ impl Config {
 
     /// Whether a pool is listed in `forget`.
     #[must_use]
-    pub fn forgets(&self, pool: &str) -> bool {
+    pub(crate) fn forgets(&self, pool: &str) -> bool {
         self.forget.iter().any(|name| name == pool)
     }
 }

@@ -17,8 +17,8 @@ use crate::polls::Poller;
 use crate::role::{KSTAT, POOL_STATS, Zfs};
 use crate::{arc, explain};
 
-pub use crate::config::Config;
-pub use crate::families::TABLE;
+use crate::config::Config;
+use crate::families::TABLE;
 
 /// The verb with which the program runs the child process.
 pub(crate) const CHILD_VERB: &str = "zfs-child";

@@ -15,7 +15,7 @@ use gjallarhorn_zfs::parse::model::{
 };
 
 /// The kinds of errors that a device counts.
-pub const ERROR_TYPES: &[&str] = &[
+pub(crate) const ERROR_TYPES: &[&str] = &[
     "read",
     "write",
     "checksum",
@@ -34,7 +34,7 @@ pub(crate) const REQUESTS: &[&str] = &[
 
 label_values! {
     /// Why a dataset cannot be used.
-    pub enum Reason {
+    pub(crate) enum Reason {
         /// Its key is not loaded.
         Locked = "locked",
         /// It is not mounted, and needs no key for that.
@@ -44,7 +44,7 @@ label_values! {
 
 label_values! {
     /// The next step for a disk.
-    pub enum Next {
+    pub(crate) enum Next {
         /// Check its cable: too few disks are left to fill a new one.
         Reconnect = "reconnect",
         /// Replace it.

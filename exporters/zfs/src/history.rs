@@ -10,7 +10,7 @@ use gjallarhorn_zfs::parse::model::{Pool, Scan, ScanFunction, ScanResult};
 use serde::{Deserialize, Serialize};
 
 use drops::Drops;
-pub use outdated::Outdated;
+pub(crate) use outdated::Outdated;
 use outdated::mark;
 pub(crate) use troubles::Damage;
 use troubles::Trouble;
@@ -25,7 +25,7 @@ mod troubles;
 mod visits;
 
 /// Version of the state file.
-pub const VERSION: u32 = 1;
+pub(crate) const VERSION: u32 = 1;
 
 /// A pool that has been absent for this many seconds, in the boot in which it was seen, was
 /// exported or destroyed. Machines also export their pools when they shut down, but are off by
@@ -37,7 +37,7 @@ const KEPT_SECONDS: u64 = 2 * 365 * 86_400;
 /// The history of all pools of a machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct History {
+pub(crate) struct History {
     pools: BTreeMap<String, PoolHistory>,
     /// By the guid of the device.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -64,7 +64,7 @@ impl PartialEq for Recent {
 /// The history of one pool. Times are in seconds since 1970 UTC.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct PoolHistory {
+pub(crate) struct PoolHistory {
     /// Its guid, if it is known.
     pub guid: Option<u64>,
     /// When it was first seen.
@@ -100,7 +100,7 @@ pub struct PoolHistory {
 
 /// The pools that are present at a moment.
 #[derive(Clone, Copy, Debug)]
-pub struct Present<'a> {
+pub(crate) struct Present<'a> {
     /// Their names.
     pub pools: &'a BTreeSet<String>,
     /// The boot id, if it is known.
@@ -111,7 +111,7 @@ pub struct Present<'a> {
 
 /// A complete scrub.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finished {
+pub(crate) struct Finished {
     /// When it ended.
     pub end: u64,
     /// When it began.
@@ -125,7 +125,7 @@ pub struct Finished {
 impl History {
     /// The history of a pool.
     #[must_use]
-    pub fn pool(&self, pool: &str) -> Option<&PoolHistory> {
+    pub(crate) fn pool(&self, pool: &str) -> Option<&PoolHistory> {
         self.pools.get(pool)
     }
 
@@ -143,7 +143,7 @@ impl History {
     }
 
     /// The pools that were seen and should still be present.
-    pub fn names(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         let expected = self
             .pools
             .iter()
@@ -153,7 +153,7 @@ impl History {
 
     /// The pools that were exported or destroyed, with the time. Those that come and go are not
     /// among them.
-    pub fn removed(&self) -> impl Iterator<Item = (&str, u64)> {
+    pub(crate) fn removed(&self) -> impl Iterator<Item = (&str, u64)> {
         let known = self
             .pools
             .iter()
@@ -162,7 +162,7 @@ impl History {
     }
 
     /// Notes that a pool is present and open.
-    pub fn saw(&mut self, pool: &str, present: Present<'_>) {
+    pub(crate) fn saw(&mut self, pool: &str, present: Present<'_>) {
         let new = || PoolHistory {
             first_seen: present.now,
             ..PoolHistory::default()
@@ -180,7 +180,7 @@ impl History {
 
     /// Notes that the kernel knows a pool and has not opened it. If it disappears, its import has
     /// failed: it is as missing, removed or unknown as it was before.
-    pub fn saw_unopened(&mut self, pool: &str, present: Present<'_>) {
+    pub(crate) fn saw_unopened(&mut self, pool: &str, present: Present<'_>) {
         let new = || PoolHistory {
             first_seen: present.now,
             never_open: true,
@@ -190,7 +190,7 @@ impl History {
     }
 
     /// Notes that a pool is not expected any more. The history of its scrubs is kept.
-    pub fn forget(&mut self, pool: &str) {
+    pub(crate) fn forget(&mut self, pool: &str) {
         if let Some(past) = self.pools.get_mut(pool) {
             past.forgotten = true;
         }
@@ -199,7 +199,7 @@ impl History {
     /// Finds out which of the absent pools were exported or destroyed. The kernel never drops an
     /// imported pool by itself, so a pool that disappears without a reboot was removed by somebody.
     /// Returns false until this is known for all of them.
-    pub fn miss(&mut self, present: Present<'_>) -> bool {
+    pub(crate) fn miss(&mut self, present: Present<'_>) -> bool {
         let now = present.now;
         let mut decided = true;
         self.pools
@@ -228,7 +228,7 @@ impl History {
     /// Updates the history of a pool from its status, and marks in the status the disks that are
     /// not resilvered yet. A renamed pool keeps its history, and its old name is no longer
     /// expected. Another pool with an old name starts without history.
-    pub fn update(&mut self, name: &str, report: &mut Pool, present: Present<'_>) {
+    pub(crate) fn update(&mut self, name: &str, report: &mut Pool, present: Present<'_>) {
         if let Some(guid) = report.guid {
             self.identify(name, guid, present);
         }
@@ -266,7 +266,7 @@ impl PoolHistory {
     /// Whether the pool was present in this boot and is not known to be removed. If it is absent,
     /// somebody may have just exported it.
     #[must_use]
-    pub fn may_be_removed(&self, boot: Option<&str>) -> bool {
+    pub(crate) fn may_be_removed(&self, boot: Option<&str>) -> bool {
         self.removed.is_none() && boot.is_some() && self.boot.as_deref() == boot
     }
 

@@ -106,7 +106,7 @@ impl Identity {
     /// Whether both are one disk. Cheap USB enclosures all give the same serial number and WWN, and
     /// a disk with two paths has two slots.
     #[must_use]
-    pub fn is_same(&self, other: &Identity) -> bool {
+    pub(crate) fn is_same(&self, other: &Identity) -> bool {
         let is_usb = |disk: &Identity| {
             disk.slot
                 .as_deref()

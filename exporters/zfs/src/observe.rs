@@ -50,7 +50,7 @@ pub(crate) fn report(
 
 /// The data from which the samples are made.
 #[derive(Debug)]
-pub struct LiveInput<'a> {
+pub(crate) struct LiveInput<'a> {
     /// Version of the loaded module, if it could be read.
     pub version: Option<&'a str>,
     /// The pools that the kernel knows; `None` if they could not be listed. Without the module

@@ -36,18 +36,18 @@ use crate::observe::{self, LiveInput};
 mod tests;
 
 /// The role's name.
-pub const NAME: &str = "zfs";
+pub(crate) const NAME: &str = "zfs";
 /// The source of the kernel files, which are read at each scrape. Its items are pools.
-pub const KSTAT: &str = "kstat";
+pub(crate) const KSTAT: &str = "kstat";
 /// The source of the pool status. Its items are pools.
-pub const POOL_STATS: &str = "pool_stats";
+pub(crate) const POOL_STATS: &str = "pool_stats";
 
 /// For so long a scrape that sees a new state waits for the report that says which disk has failed.
 /// A healthy kernel needs some milliseconds. The shortest usual timeout of a scrape is a second.
 const REPORT_WAIT: Duration = Duration::from_millis(400);
 
 /// The zfs role.
-pub struct Zfs {
+pub(crate) struct Zfs {
     pub(crate) config: Config,
     pub(crate) machine: Machine,
     pub(crate) results: Results,

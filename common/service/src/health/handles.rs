@@ -16,7 +16,7 @@ pub struct SourceHandle {
 
 impl SourceHandle {
     /// An attempt begins at `now`. If it has not ended after `deadline`, the source is blocked.
-    pub fn began(&self, now: Timestamp, deadline: Duration) {
+    pub(crate) fn began(&self, now: Timestamp, deadline: Duration) {
         if let Some(row) = self.health.lock().sources.get_mut(&self.key) {
             row.running = Some((now, deadline));
         }
@@ -66,7 +66,7 @@ impl SourceHandle {
     }
 
     /// Like [`SourceHandle::failed`], with an error text for the log and for `explain`.
-    pub fn failed_with(&self, failure: &Failure, at: Timestamp, took: Duration) {
+    pub(crate) fn failed_with(&self, failure: &Failure, at: Timestamp, took: Duration) {
         self.fail(failure.kind, chain(failure), at, took);
     }
 

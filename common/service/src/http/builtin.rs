@@ -130,7 +130,7 @@ fn links(site: &Site) -> Vec<(String, String)> {
 
 /// Escapes text for HTML, for element content and for quoted attributes.
 #[must_use]
-pub fn escape(text: &str) -> String {
+pub(crate) fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {

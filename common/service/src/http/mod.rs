@@ -17,14 +17,13 @@ mod site;
 mod timeouts;
 mod web_config;
 
+pub use hyper::Method;
 pub use hyper::body::Bytes;
 pub use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
-pub use hyper::{Method, StatusCode};
 
-pub use builtin::escape;
 pub use listen::Listeners;
 pub use request::{Answer, Head, Request};
-pub use server::Server;
+pub(crate) use server::Server;
 pub use site::{About, Readiness, Reload, Reply, Route, Scrape, Site, page};
 pub use timeouts::Limits;
 pub use web_config::WebConfig;

@@ -22,7 +22,7 @@ use crate::failure::{Failure, FailureKind};
 const ACCEPT_PAUSE: Duration = Duration::from_millis(200);
 
 /// An HTTP server: a site and its sockets.
-pub struct Server {
+pub(crate) struct Server {
     site: Site,
     listeners: Listeners,
     limits: Limits,
@@ -32,7 +32,7 @@ pub struct Server {
 impl Server {
     /// A server that accepts connections once [`Server::run`] is called.
     #[must_use]
-    pub fn new(site: Site, listeners: Listeners, limits: Limits) -> Server {
+    pub(crate) fn new(site: Site, listeners: Listeners, limits: Limits) -> Server {
         Server {
             site,
             listeners,
@@ -43,7 +43,7 @@ impl Server {
 
     /// Sets TLS, users and headers.
     #[must_use]
-    pub fn web_config(mut self, web_config: Option<WebConfig>) -> Server {
+    pub(crate) fn web_config(mut self, web_config: Option<WebConfig>) -> Server {
         self.web_config = web_config;
         self
     }
@@ -52,7 +52,7 @@ impl Server {
     ///
     /// # Errors
     /// `refused`: a socket or a thread cannot be used.
-    pub async fn run(self, end: impl Future<Output = ()>) -> Result<(), Failure> {
+    pub(crate) async fn run(self, end: impl Future<Output = ()>) -> Result<(), Failure> {
         let protection = self.web_config.map(WebConfig::follow).transpose()?;
         let dispatcher = Arc::new(Dispatcher::new(self.site, self.limits, protection));
         let (ending, ended) = watch::channel(false);

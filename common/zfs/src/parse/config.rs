@@ -34,7 +34,7 @@ pub fn reply(bytes: &[u8]) -> Result<Pool, Refusal> {
 
 /// Parses a decoded reply.
 #[must_use]
-pub fn pool(list: &List<'_>) -> Pool {
+pub(crate) fn pool(list: &List<'_>) -> Pool {
     let mut notes = Notes::default();
     let mut pool = identity(list);
     match list.list("vdev_tree") {

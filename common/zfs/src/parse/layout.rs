@@ -156,7 +156,7 @@ impl VdevStats {
 /// A scrub or resilver (`pool_scan_stat_t`), in the kernel's own numbers. Sizes in bytes, times in
 /// seconds since 1970.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScanStats {
+pub(crate) struct ScanStats {
     /// Whether the array's length is a known one.
     pub fit: Fit,
     /// `pool_scan_func_t`.
@@ -191,7 +191,7 @@ pub struct ScanStats {
 
 /// A scrub of known errors.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ErrorScrubStats {
+pub(crate) struct ErrorScrubStats {
     /// `dsl_scan_state_t`.
     pub state: u64,
     /// When it began.
@@ -208,7 +208,7 @@ impl ScanStats {
 
     /// Reads the array.
     #[must_use]
-    pub fn read(words: Words<'_>) -> Self {
+    pub(crate) fn read(words: Words<'_>) -> Self {
         let frame = Frame::new(words, Self::KNOWN);
         let error_scrub = frame.word(16).map(|state| ErrorScrubStats {
             state,
@@ -243,7 +243,7 @@ impl ScanStats {
 
 /// An operation that copies data: sequential rebuild, device removal or raidz expansion.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CopyStats {
+pub(crate) struct CopyStats {
     /// Whether the array's length is a known one.
     pub fit: Fit,
     /// `vdev_rebuild_state_t` or `dsl_scan_state_t`, as the array has it.
@@ -261,7 +261,7 @@ pub struct CopyStats {
 impl CopyStats {
     /// Reads `vdev_rebuild_stat_t` (12 words up to 2.1, 13 from 2.2 on).
     #[must_use]
-    pub fn rebuild(words: Words<'_>) -> Self {
+    pub(crate) fn rebuild(words: Words<'_>) -> Self {
         let frame = Frame::new(words, &[12, 13]);
         let [state, total, done] = [0, 7, 5].map(|place| frame.word(place));
         CopyStats {
@@ -277,7 +277,7 @@ impl CopyStats {
     /// Reads `pool_removal_stat_t` or `pool_raidz_expand_stat_t`, which have the same first six
     /// words.
     #[must_use]
-    pub fn move_of_vdev(words: Words<'_>) -> Self {
+    pub(crate) fn move_of_vdev(words: Words<'_>) -> Self {
         let frame = Frame::new(words, &[7]);
         let [state, vdev, total, done] = [0, 1, 4, 5].map(|place| frame.word(place));
         CopyStats {
@@ -293,7 +293,7 @@ impl CopyStats {
 
 /// A checkpoint (`pool_checkpoint_stat_t`, three words in every version).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CheckpointStats {
+pub(crate) struct CheckpointStats {
     /// Whether the array's length is a known one.
     pub fit: Fit,
     /// `checkpoint_state_t`: 0 none, 1 there is one, 2 being discarded.
@@ -307,7 +307,7 @@ pub struct CheckpointStats {
 impl CheckpointStats {
     /// Reads the array.
     #[must_use]
-    pub fn read(words: Words<'_>) -> Self {
+    pub(crate) fn read(words: Words<'_>) -> Self {
         let frame = Frame::new(words, &[3]);
         CheckpointStats {
             fit: frame.fit,

@@ -424,7 +424,7 @@ impl Pool {
     /// Total bytes for data, without parity; special, dedup and log devices do not count, as in
     /// `spa_update_dspace` of OpenZFS `spa_misc.c`. `None` if the size of a vdev is unknown.
     #[must_use]
-    pub fn usable(&self) -> Option<u64> {
+    pub(crate) fn usable(&self) -> Option<u64> {
         let each = self
             .tops()
             .iter()

@@ -28,7 +28,7 @@ pub(super) const HISTOGRAMS: [&str; 2] = ["vdev_disk_r_lat_histo", "vdev_disk_w_
 /// Limits of the decoder. Beyond them the rest of the input is not read, which is reported as a
 /// [`Fault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Limits {
+pub(crate) struct Limits {
     /// Depth of nested lists, including the outermost. The kernel itself allows 20.
     pub depth: usize,
     /// Pairs in all lists together.
@@ -40,7 +40,7 @@ pub struct Limits {
 impl Limits {
     /// Enough for a pool of five thousand devices, each with its extended statistics (about 80
     /// pairs).
-    pub const POOL: Limits = Limits {
+    pub(crate) const POOL: Limits = Limits {
         depth: 20,
         pairs: 400_000,
         passed_over: &["vdev_stats_ex"],
@@ -70,7 +70,7 @@ pub enum Refusal {
 /// A part of the input that could not be decoded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("at byte {at}: {what}")]
-pub struct Fault {
+pub(crate) struct Fault {
     /// Where the pair begins, from the start of the input.
     pub at: usize,
     /// What is wrong with it.
@@ -79,7 +79,7 @@ pub struct Fault {
 
 /// A decoded input.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Decoded<'a> {
+pub(crate) struct Decoded<'a> {
     /// The outermost list, as far as it could be read.
     pub list: List<'a>,
     /// The parts that could not be read, at most [`Decoded::MAX_FAULTS`].
@@ -88,7 +88,7 @@ pub struct Decoded<'a> {
 
 impl Decoded<'_> {
     /// The largest number of faults. Damaged input can have one for every pair.
-    pub const MAX_FAULTS: usize = 16;
+    pub(crate) const MAX_FAULTS: usize = 16;
 }
 
 /// A list of named values, in the order of the input.
@@ -127,7 +127,7 @@ impl<'a> List<'a> {
     }
 
     /// The names and values, in the order of the input.
-    pub fn pairs(&self) -> impl Iterator<Item = (&str, &Value<'a>)> {
+    pub(crate) fn pairs(&self) -> impl Iterator<Item = (&str, &Value<'a>)> {
         self.pairs
             .iter()
             .map(|(name, value)| (name.as_ref(), value))
@@ -171,7 +171,7 @@ impl<'a> List<'a> {
 
     /// The array of lists under this name; empty if there is none.
     #[must_use]
-    pub fn lists(&self, name: &str) -> &[List<'a>] {
+    pub(crate) fn lists(&self, name: &str) -> &[List<'a>] {
         match self.get(name) {
             Some(Value::Lists(lists)) => lists,
             _ => &[],
@@ -183,7 +183,7 @@ impl<'a> List<'a> {
 ///
 /// # Errors
 /// The header is invalid. A damaged pair is not an error but a [`Fault`] beside the other pairs.
-pub fn decode(input: &[u8], limits: Limits) -> Result<Decoded<'_>, Refusal> {
+pub(crate) fn decode(input: &[u8], limits: Limits) -> Result<Decoded<'_>, Refusal> {
     let &[encoding, order, _, _, ..] = input else {
         return Err(Refusal::Short(input.len()));
     };

@@ -56,7 +56,7 @@ pub struct Properties {
 }
 
 /// The user property that says whether a dataset needs a backup.
-pub const BACKUP_PROPERTY: &str = "gjallarhorn:backup";
+pub(crate) const BACKUP_PROPERTY: &str = "gjallarhorn:backup";
 /// `DMU_OST_ZVOL` in `include/sys/fs/zfs.h`.
 const VOLUME: u64 = 3;
 

@@ -82,7 +82,7 @@ impl Answer {
     /// reason and its kind. The last byte says which of the two. The list comes first, so that it
     /// does not have to be copied.
     #[must_use]
-    pub fn packed(self) -> Vec<u8> {
+    pub(crate) fn packed(self) -> Vec<u8> {
         match self {
             Answer::Kernel(Reply {
                 errno,
@@ -102,7 +102,7 @@ impl Answer {
     ///
     /// # Errors
     /// [`BadForm`]; only a child of another version would cause it.
-    pub fn unpacked(mut bytes: Vec<u8>) -> Result<Answer, BadForm> {
+    pub(crate) fn unpacked(mut bytes: Vec<u8>) -> Result<Answer, BadForm> {
         let short = BadForm::Short(bytes.len());
         match bytes.pop() {
             None => Err(short),

@@ -117,7 +117,7 @@ impl Kernel {
     ///
     /// # Errors
     /// As [`Kernel::pool_stats`].
-    pub fn bookmarks(&mut self, name: &str, deadline: Duration) -> Result<Reply, Failure> {
+    pub(crate) fn bookmarks(&mut self, name: &str, deadline: Duration) -> Result<Reply, Failure> {
         self.ask(BOOKMARKS, name, deadline)
     }
 
@@ -185,7 +185,7 @@ pub fn refusal(pool: &str, errno: i32) -> Failure {
 ///
 /// # Errors
 /// As [`child::serve`].
-pub fn serve(root: &Path, lock: Option<&Path>) -> Result<(), Failure> {
+pub(crate) fn serve(root: &Path, lock: Option<&Path>) -> Result<(), Failure> {
     child::serve(lock, |question, buffer| {
         answer(root, question, buffer).packed()
     })

@@ -10,7 +10,7 @@ use crate::parse::listing;
 use crate::parse::properties::Properties;
 
 /// The largest number of datasets of one pool that are read.
-pub const MOST_DATASETS: usize = 20_000;
+pub(crate) const MOST_DATASETS: usize = 20_000;
 
 /// A question that is still to be asked.
 #[derive(Debug)]

@@ -97,7 +97,7 @@ fn record(
         (settings.clone(), paths.clone(), Arc::clone(recording));
     let work = move |_| match role {
         "zfs" => {
-            _ = shared.value(gjallarhorn_role_zfs::record::record(
+            _ = shared.value(gjallarhorn_role_zfs::record(
                 &settings.zfs,
                 &root,
                 &state,
@@ -105,14 +105,14 @@ fn record(
             ))
         }
         "pi" => {
-            _ = shared.value(gjallarhorn_role_pi::record::record(
+            _ = shared.value(gjallarhorn_role_pi::record(
                 &settings.pi,
                 &root,
                 &state,
                 &shared,
             ))
         }
-        _ => gjallarhorn_role_node::record::record(&root, &shared),
+        _ => gjallarhorn_role_node::record(&root, &shared),
     };
     runtime::block_on(async {
         let worker = Worker::start("record", work);

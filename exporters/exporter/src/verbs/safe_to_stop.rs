@@ -131,8 +131,7 @@ fn ask_as_member(options: &Options, paths: &Paths, path: &str) -> Option<Reply> 
         .into_iter()
         .filter_map(|one| running::with_host(&one).to_socket_addrs().ok()?.next());
     addresses.find_map(|address| {
-        let body =
-            gjallarhorn_role_quorum::exporter::ask_as_member(&config, &paths.root, address, query)?;
+        let body = gjallarhorn_role_quorum::ask_as_member(&config, &paths.root, address, query)?;
         serde_json::from_slice(&body).ok()
     })
 }

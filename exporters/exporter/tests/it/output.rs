@@ -81,7 +81,7 @@ fn check_succeeds_if_no_role_is_expected() {
         &["discover", "--root", ".", "--state-dir", "state"],
     )
     .out;
-    for role in gjallarhorn_exporter::registry::ROLES {
+    for role in gjallarhorn_exporter::ROLES {
         let nothing = format!("{}: nothing on this machine\n", role.name);
         assert!(
             ran.out.contains(&nothing) && discovered.contains(&nothing),

@@ -20,7 +20,7 @@ pub enum Answer {
 /// The question for the IPv4 address of `name`, whose labels have 1 to 63 letters. `id` returns in
 /// the answer.
 #[must_use]
-pub fn question(id: u16, name: &str) -> Vec<u8> {
+pub(crate) fn question(id: u16, name: &str) -> Vec<u8> {
     let header = [id, RECURSIVE, 1, 0, 0, 0];
     let mut message: Vec<u8> = header.iter().flat_map(|word| word.to_be_bytes()).collect();
     for label in name.split('.') {

@@ -27,7 +27,7 @@ pub enum Refusal {
 
 /// Whether an answer to a `LIST` command is complete after this line.
 #[must_use]
-pub fn is_last(line: &str) -> bool {
+pub(crate) fn is_last(line: &str) -> bool {
     line.starts_with("END LIST ")
         || !["BEGIN LIST ", "VAR ", "UPS "]
             .iter()

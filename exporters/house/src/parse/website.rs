@@ -5,7 +5,7 @@ use x509_cert::der::Decode as _;
 
 /// Whether a website with this status works. One that asks for a login does.
 #[must_use]
-pub fn is_good(status: u16) -> bool {
+pub(crate) fn is_good(status: u16) -> bool {
     status < 400 || status == 401 || status == 403
 }
 

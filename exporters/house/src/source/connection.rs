@@ -8,7 +8,7 @@ use gjallarhorn_service::Timestamp;
 
 /// The time that is left until a deadline.
 #[derive(Clone, Copy, Debug)]
-pub struct Deadline {
+pub(crate) struct Deadline {
     began: Timestamp,
     timeout: Duration,
 }
@@ -16,7 +16,7 @@ pub struct Deadline {
 impl Deadline {
     /// A deadline that passes after `timeout`.
     #[must_use]
-    pub fn after(timeout: Duration) -> Deadline {
+    pub(crate) fn after(timeout: Duration) -> Deadline {
         Deadline {
             began: Timestamp::now(),
             timeout,
@@ -27,7 +27,7 @@ impl Deadline {
     ///
     /// # Errors
     /// `TimedOut`: none.
-    pub fn left(self) -> io::Result<Duration> {
+    pub(crate) fn left(self) -> io::Result<Duration> {
         let left = self.timeout.saturating_sub(self.began.elapsed());
         if left.is_zero() {
             Err(timed_out())
@@ -54,7 +54,7 @@ fn timed_out() -> io::Error {
 
 /// A connection.
 #[derive(Debug)]
-pub struct Connection {
+pub(crate) struct Connection {
     stream: TcpStream,
     deadline: Deadline,
 }
@@ -65,7 +65,7 @@ impl Connection {
     ///
     /// # Errors
     /// The name has no address, or none of them accepts.
-    pub fn open(host: &str, port: u16, deadline: Deadline) -> io::Result<Connection> {
+    pub(crate) fn open(host: &str, port: u16, deadline: Deadline) -> io::Result<Connection> {
         let addresses = gjallarhorn_client::addresses(host, port)?;
         let mut last = io::Error::new(io::ErrorKind::NotFound, "the name has no address");
         for (index, address) in addresses.iter().enumerate() {

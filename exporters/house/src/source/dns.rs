@@ -10,13 +10,13 @@ use super::connection::Deadline;
 use crate::parse::dns::{self, Answer};
 
 /// The port of DNS servers.
-pub const PORT: u16 = 53;
+pub(crate) const PORT: u16 = 53;
 
 /// Resolves `name` with the server, within `timeout`. Returns how long that took.
 ///
 /// # Errors
 /// It does not answer, or cannot resolve the name.
-pub fn resolve(server: SocketAddr, name: &str, timeout: Duration) -> io::Result<Duration> {
+pub(crate) fn resolve(server: SocketAddr, name: &str, timeout: Duration) -> io::Result<Duration> {
     let any = match server.ip() {
         IpAddr::V4(_) => IpAddr::from(Ipv4Addr::UNSPECIFIED),
         IpAddr::V6(_) => Ipv6Addr::UNSPECIFIED.into(),

@@ -44,7 +44,7 @@ pub fn read(root: &Root) -> Result<Vec<Filesystem>, Failure> {
 ///
 /// # Errors
 /// The folder cannot be read.
-pub fn devices(root: &Root) -> Result<Vec<String>, Failure> {
+pub(crate) fn devices(root: &Root) -> Result<Vec<String>, Failure> {
     // Beside the folders of the devices there is one that lists the features of ext4.
     Ok(root
         .list(FOLDER)?

@@ -16,7 +16,7 @@ const LIMIT_BYTES: usize = 256 * 1024;
 ///
 /// # Errors
 /// A file exists and cannot be read.
-pub fn is_ecc_reported(root: &Root) -> Result<Option<bool>, Failure> {
+pub(crate) fn is_ecc_reported(root: &Root) -> Result<Option<bool>, Failure> {
     if root
         .list(CONTROLLERS)?
         .iter()

@@ -1,10 +1,10 @@
 //! Reads files of the host, and asks servers. Every question has a deadline.
 
-pub mod connection;
-pub mod dns;
+pub(crate) mod connection;
+pub(crate) mod dns;
 pub mod filesystems;
-pub mod memory;
+pub(crate) mod memory;
 pub mod network;
-pub mod ping;
+pub(crate) mod ping;
 pub mod ups;
-pub mod website;
+pub(crate) mod website;

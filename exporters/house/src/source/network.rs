@@ -17,7 +17,7 @@ use crate::labels::Layer;
 use crate::parse::{resolvers, routes};
 
 /// How many probes of one poll run at the same time.
-pub const AT_ONCE: usize = 8;
+pub(crate) const AT_ONCE: usize = 8;
 /// How long an answer may take.
 const TIMEOUT: Duration = Duration::from_secs(3);
 /// Ports that gateways use, if they cannot be pinged.

@@ -14,7 +14,7 @@ use super::connection::Deadline;
 
 /// How an address was reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub(crate) enum Way {
     /// By ICMP.
     Ping,
     /// By a TCP connection. One that is refused is an answer too.
@@ -26,7 +26,11 @@ pub enum Way {
 ///
 /// # Errors
 /// There was no answer.
-pub fn reach(address: IpAddr, ports: &[u16], timeout: Duration) -> (Way, io::Result<Duration>) {
+pub(crate) fn reach(
+    address: IpAddr,
+    ports: &[u16],
+    timeout: Duration,
+) -> (Way, io::Result<Duration>) {
     match ping(address, timeout) {
         Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
             (Way::Tcp, connect(address, ports, timeout))

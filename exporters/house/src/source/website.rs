@@ -23,7 +23,7 @@ const ENCODED: &AsciiSet = &CONTROLS.add(b'"').add(b'<').add(b'>').add(b'`');
 
 /// What a website answers.
 #[derive(Debug)]
-pub struct Answer {
+pub(crate) struct Answer {
     /// How long the answer took, or why there is no good one.
     pub outcome: io::Result<Duration>,
     /// When its certificate ends, in seconds since 1970 UTC.

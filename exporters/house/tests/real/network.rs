@@ -8,8 +8,8 @@ use anyhow::Result;
 use gjallarhorn_rig::home_network::{HomeNetwork, Part, ROUTER};
 use gjallarhorn_rig::namespaces::Namespaces;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
-use gjallarhorn_role_house::config::Network;
-use gjallarhorn_role_house::labels::Layer;
+use gjallarhorn_role_house::Layer;
+use gjallarhorn_role_house::Network;
 use gjallarhorn_role_house::source::network::{Probe, all, probe};
 
 const TARGETS: [(Layer, &str); 4] = [

@@ -3,8 +3,8 @@
 use anyhow::Result;
 use gjallarhorn_rig::ups::Ups;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
-use gjallarhorn_role_house::config::UpsAddress;
-use gjallarhorn_role_house::labels::Flag;
+use gjallarhorn_role_house::Flag;
+use gjallarhorn_role_house::UpsAddress;
 use gjallarhorn_role_house::parse::nut;
 use gjallarhorn_role_house::source::ups;
 use gjallarhorn_service::failure::chain;

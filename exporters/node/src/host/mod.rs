@@ -1,19 +1,21 @@
 //! The host role: the space of file systems, memory, the CPU, disks and network traffic, which
 //! every host needs watched.
 //!
-//! `families` has the metrics, and [`exporter`] the polls. `kernel`, `network`, `filesystems`,
+//! `families` has the metrics, and `exporter` the polls. `kernel`, `network`, `filesystems`,
 //! `disks` and `temperature` each read one source and make its samples. [`parse`] has their
 //! parsers, and selects the mounts that are safe to ask.
 
 mod disks;
 mod explain;
-pub mod exporter;
+mod exporter;
 mod families;
 mod filesystems;
 mod kernel;
 mod network;
 pub mod parse;
 mod temperature;
+
+pub use exporter::HostExporter;
 #[cfg(test)]
 mod tests;
 

@@ -9,7 +9,7 @@ use super::Causes;
 
 /// The values that were read from the host; `None` is unknown.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct HostState<'a> {
+pub(crate) struct HostState<'a> {
     /// Which swap is on.
     pub swaps: Option<&'a Swaps>,
     /// What turns swap on at boot.
@@ -39,7 +39,7 @@ pub struct HostState<'a> {
 impl HostState<'_> {
     /// The name of the Kubernetes node.
     #[must_use]
-    pub fn node_name(&self) -> Option<String> {
+    pub(crate) fn node_name(&self) -> Option<String> {
         match self.node? {
             Node::Configured(name)
             | Node::Overridden(name)
@@ -51,14 +51,14 @@ impl HostState<'_> {
 
     /// The name of the host: that of the kernel, or the one in `/etc/hostname` if that is unknown.
     #[must_use]
-    pub fn host_name(&self) -> Option<&str> {
+    pub(crate) fn host_name(&self) -> Option<&str> {
         self.hostname.or(self.etc_hostname)
     }
 }
 
 /// The result of every check, in the order of [`Check`].
 #[must_use]
-pub fn evaluate(seen: &HostState<'_>) -> Vec<(Check, Option<bool>)> {
+pub(crate) fn evaluate(seen: &HostState<'_>) -> Vec<(Check, Option<bool>)> {
     Check::ALL
         .iter()
         .map(|check| (*check, outcome(*check, seen)))

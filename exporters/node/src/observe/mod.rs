@@ -6,7 +6,8 @@ mod checks;
 
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 
-pub use checks::{HostState, evaluate};
+pub(crate) use checks::HostState;
+pub(crate) use checks::evaluate;
 
 use crate::families as f;
 use crate::labels::Check;
@@ -22,7 +23,7 @@ const SERIES_LIMIT: usize = 1000;
 
 /// The samples about the current swap. `activations` is how often it was turned on since the start.
 #[must_use]
-pub fn swap(seen: &HostState<'_>, activations: Option<u64>, ignored: &[Check]) -> Snapshot {
+pub(crate) fn swap(seen: &HostState<'_>, activations: Option<u64>, ignored: &[Check]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     checks(
         seen,
@@ -38,7 +39,7 @@ pub fn swap(seen: &HostState<'_>, activations: Option<u64>, ignored: &[Check]) -
 
 /// The samples about everything else.
 #[must_use]
-pub fn host(seen: &HostState<'_>, ignored: &[Check]) -> Snapshot {
+pub(crate) fn host(seen: &HostState<'_>, ignored: &[Check]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     checks(
         seen,
@@ -69,7 +70,7 @@ fn checks(seen: &HostState<'_>, is_wanted: impl Fn(Check) -> bool, out: &mut Sna
 
 /// The causes that will turn swap on at the next boot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Causes {
+pub(crate) struct Causes {
     /// The causes that were found.
     pub found: Vec<Cause>,
     /// Whether all possible causes could be checked.

@@ -2,7 +2,7 @@
 
 /// Whether this is a 64-bit architecture: `aarch64`, `x86_64`, `riscv64`, `ppc64le`, `s390x`.
 #[must_use]
-pub fn is_64bit(arch: &str) -> bool {
+pub(crate) fn is_64bit(arch: &str) -> bool {
     let arch = arch.trim();
     arch.contains("64") || arch == "s390x"
 }

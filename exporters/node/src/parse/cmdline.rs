@@ -3,7 +3,7 @@
 
 /// The options; `None` if an option is not there.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Switches {
+pub(crate) struct Switches {
     /// `systemd.zram=`: whether zram-generator creates devices. With `true` it creates `zram0` even
     /// without a settings file.
     pub zram: Option<bool>,
@@ -19,7 +19,7 @@ impl Switches {
     /// Parses `/proc/cmdline`. The last value of an option counts, `-` and `_` are the same, and an
     /// option without a value means yes.
     #[must_use]
-    pub fn parse(text: &str) -> Switches {
+    pub(crate) fn parse(text: &str) -> Switches {
         let mut switches = Switches::default();
         for word in text.split_ascii_whitespace() {
             let (key, value) = word

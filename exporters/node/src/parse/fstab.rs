@@ -54,7 +54,7 @@ pub(crate) fn permanent_mounts(bytes: &[u8]) -> Vec<(String, String)> {
 /// The device in the first field. A tag such as `UUID=…` becomes the path of the link that udev
 /// creates for it.
 #[must_use]
-pub fn device(what: &str) -> String {
+pub(crate) fn device(what: &str) -> String {
     const TAGS: [(&str, &str); 4] = [
         ("UUID=", "/dev/disk/by-uuid/"),
         ("LABEL=", "/dev/disk/by-label/"),

@@ -1,10 +1,10 @@
 //! Parsers for the files of a host. Pure functions without files, clocks or metrics, so that tests
 //! and fuzzers can call them.
 
-pub mod arch;
+pub(crate) mod arch;
 pub mod auxv;
 pub mod cgroups;
-pub mod cmdline;
+pub(crate) mod cmdline;
 pub mod fstab;
 pub mod kubelet;
 pub mod machine_id;

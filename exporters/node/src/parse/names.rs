@@ -3,7 +3,7 @@
 /// The name in `/etc/hostname`: the first line that is not a comment (hostname(5)). `None` if there
 /// is none.
 #[must_use]
-pub fn of_file(text: &str) -> Option<&str> {
+pub(crate) fn of_file(text: &str) -> Option<&str> {
     text.lines()
         .map(str::trim)
         .find(|line| !line.is_empty() && !line.starts_with('#'))

@@ -102,7 +102,7 @@ fn kind(path: &str, form: &[u8]) -> Option<Kind> {
 
 /// Whether a path is that of a zram device.
 #[must_use]
-pub fn is_zram(path: &str) -> bool {
+pub(crate) fn is_zram(path: &str) -> bool {
     let number = path.strip_prefix("/dev/zram");
     number.is_some_and(is_digits)
 }

@@ -11,7 +11,7 @@ const PLAUSIBLE: std::ops::RangeInclusive<f32> = 1.0..=150.0;
 
 /// Facts about this machine.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Facts {
+pub(crate) struct Facts {
     /// `Debian GNU/Linux 12`.
     pub system: String,
     /// `6.1.0-45-amd64`.
@@ -24,7 +24,7 @@ pub struct Facts {
 
 /// The facts about this machine; `None` for a recording or in a container.
 #[must_use]
-pub fn facts(root: &Root) -> Option<Facts> {
+pub(crate) fn facts(root: &Root) -> Option<Facts> {
     if !root.is_own() || root.is_of_host().is_err() {
         return None;
     }

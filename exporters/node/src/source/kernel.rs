@@ -25,7 +25,7 @@ const FIRST_UTS: &str = "uts:[4026531838]";
 
 /// The properties, each of which may have failed.
 #[derive(Debug)]
-pub struct Kernel {
+pub(crate) struct Kernel {
     /// The hostname.
     pub hostname: Result<String, Failure>,
     /// Whether the memory of control groups can be limited.
@@ -41,7 +41,7 @@ pub struct Kernel {
 impl Kernel {
     /// Reads all properties.
     #[must_use]
-    pub fn read(root: &Root) -> Kernel {
+    pub(crate) fn read(root: &Root) -> Kernel {
         let auxv = auxv(root);
         let arch = root.text("proc/sys/kernel/arch", WORD_LIMIT).ok();
         // A 64-bit process needs a 64-bit kernel. A 32-bit one runs on both.
@@ -64,7 +64,7 @@ impl Kernel {
 ///
 /// # Errors
 /// `absent` if the kernel does not support swap; `malformed` if the format of the file is unknown.
-pub fn swaps(root: &Root) -> Result<Swaps, Failure> {
+pub(crate) fn swaps(root: &Root) -> Result<Swaps, Failure> {
     let path = "proc/swaps";
     swaps::swaps(&root.read(path, SWAPS_LIMIT)?).map_err(|error| malformed(path, error))
 }

@@ -3,8 +3,8 @@
 //! Every path is below a given root, which can also be a recorded machine or, in a container, the
 //! mounted root of the host.
 
-pub mod facts;
-pub mod kernel;
-pub mod names;
-pub mod restorers;
-pub mod swap_monitor;
+pub(crate) mod facts;
+pub(crate) mod kernel;
+pub(crate) mod names;
+pub(crate) mod restorers;
+pub(crate) mod swap_monitor;

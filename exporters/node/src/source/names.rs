@@ -11,15 +11,15 @@ const WORD_LIMIT: usize = 4096;
 /// The largest file of arguments, or certificate.
 const ARGUMENTS_LIMIT: usize = 64 * 1024;
 /// The arguments of MicroK8s' kubelet.
-pub const KUBELET: &str = "var/snap/microk8s/current/args/kubelet";
+pub(crate) const KUBELET: &str = "var/snap/microk8s/current/args/kubelet";
 /// Its certificate.
-pub const CERTIFICATE: &str = "var/snap/microk8s/current/certs/kubelet.crt";
+pub(crate) const CERTIFICATE: &str = "var/snap/microk8s/current/certs/kubelet.crt";
 /// The data folder of every other kubelet.
 const KUBELET_FOLDER: &str = "var/lib/kubelet";
 
 /// The names, each of which may have failed.
 #[derive(Debug)]
-pub struct Names {
+pub(crate) struct Names {
     /// The name in `/etc/hostname`.
     pub file: Result<String, Failure>,
     /// Where the name of the Kubernetes node comes from; `None` if this host does not look like a
@@ -33,7 +33,7 @@ pub struct Names {
 
 /// Where the name of a Kubernetes node comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Node {
+pub(crate) enum Node {
     /// The configuration of this exporter.
     Configured(String),
     /// The arguments of the kubelet.
@@ -51,7 +51,7 @@ pub enum Node {
 impl Names {
     /// Reads all names. `configured` is the name of the node in the configuration.
     #[must_use]
-    pub fn read(root: &Root, configured: Option<&str>) -> Names {
+    pub(crate) fn read(root: &Root, configured: Option<&str>) -> Names {
         Names {
             file: file(root),
             node: node(root, configured),

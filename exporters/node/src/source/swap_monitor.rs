@@ -23,7 +23,7 @@ use nix::unistd::pipe2;
 
 /// The thread that waits. It ends when this is dropped.
 #[derive(Debug)]
-pub struct SwapMonitor {
+pub(crate) struct SwapMonitor {
     /// The thread also waits for the other end of this pipe, which closes when this is dropped.
     _open: OwnedFd,
 }
@@ -34,7 +34,7 @@ impl SwapMonitor {
     ///
     /// # Errors
     /// The file cannot be opened, or the thread cannot be started.
-    pub fn start(root: &Root, nudge: &Nudge) -> Result<Option<SwapMonitor>, Failure> {
+    pub(crate) fn start(root: &Root, nudge: &Nudge) -> Result<Option<SwapMonitor>, Failure> {
         let place = root.place("proc/swaps".as_ref());
         let file = File::open(&place).map_err(|error| Failure::io("wait for", &place, error))?;
         if fstatfs(&file).is_ok_and(|kind| kind.filesystem_type() != PROC_SUPER_MAGIC) {

@@ -19,7 +19,7 @@ use gjallarhorn_service::Timestamp;
 use crate::parse::throttle::{Bits, Condition};
 
 /// Upper bounds of the buckets of temperature, °C.
-pub const BOUNDS: [f64; 8] = [40.0, 50.0, 60.0, 70.0, 75.0, 80.0, 82.0, 85.0];
+pub(crate) const BOUNDS: [f64; 8] = [40.0, 50.0, 60.0, 70.0, 75.0, 80.0, 82.0, 85.0];
 
 /// The alarm can start this long after a voltage drop: the kernel reads it every two seconds, the
 /// sampler every second.
@@ -27,7 +27,7 @@ const ALARM_DELAY: Duration = Duration::from_secs(3);
 
 /// The values of one round of the sampler. `None` if a value could not be read.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Sample {
+pub(crate) struct Sample {
     /// The throttle bits.
     pub bits: Option<Bits>,
     /// Whether the bits came from the text command. A driver clears the since-boot bits of the
@@ -42,14 +42,14 @@ pub struct Sample {
 impl Sample {
     /// The bits, if their since-boot bits are reliable.
     #[must_use]
-    pub fn since_boot(&self) -> Option<Bits> {
+    pub(crate) fn since_boot(&self) -> Option<Bits> {
         self.bits.filter(|_| self.is_text)
     }
 
     /// Whether a condition is active: by the firmware's bit, or for under-voltage without that bit
     /// by the kernel's alarm.
     #[must_use]
-    pub fn is_active(&self, condition: Condition) -> Option<bool> {
+    pub(crate) fn is_active(&self, condition: Condition) -> Option<bool> {
         self.bits
             .map(|bits| bits.now(condition))
             .or(self.alarm_of(condition))
@@ -62,7 +62,7 @@ impl Sample {
 
 /// All counters.
 #[derive(Clone, Debug, Default)]
-pub struct Counters {
+pub(crate) struct Counters {
     conditions: [ConditionCounters; 4],
     /// Histogram of the temperatures.
     pub temperatures: Temperatures,
@@ -75,7 +75,7 @@ pub struct Counters {
 
 /// The counters of one condition.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ConditionCounters {
+pub(crate) struct ConditionCounters {
     /// How often it began.
     pub events: u64,
     /// How long it was active.
@@ -93,7 +93,7 @@ pub struct ConditionCounters {
 
 /// A histogram of temperatures.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Temperatures {
+pub(crate) struct Temperatures {
     /// Readings at or below each of [`BOUNDS`].
     pub at_most: [u64; BOUNDS.len()],
     /// Sum of all readings, °C.
@@ -104,7 +104,7 @@ pub struct Temperatures {
 
 impl Counters {
     /// Counts the values that were read at `now`. `interval` is the sampler's interval.
-    pub fn add(&mut self, sample: &Sample, now: Timestamp, interval: Duration) {
+    pub(crate) fn add(&mut self, sample: &Sample, now: Timestamp, interval: Duration) {
         self.samples += 1;
         if self
             .last
@@ -123,7 +123,7 @@ impl Counters {
 
     /// The counters of a condition.
     #[must_use]
-    pub fn of(&self, condition: Condition) -> &ConditionCounters {
+    pub(crate) fn of(&self, condition: Condition) -> &ConditionCounters {
         &self.conditions[condition as usize]
     }
 }

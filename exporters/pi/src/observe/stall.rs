@@ -9,7 +9,7 @@ const STALL_TIME: Duration = Duration::from_secs(60);
 
 /// One reading of a fan.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct FanReading {
+pub(crate) struct FanReading {
     /// Revolutions per minute.
     pub rpm: Option<u64>,
     /// PWM duty cycle, 0 to 1.
@@ -18,7 +18,7 @@ pub struct FanReading {
 
 /// Detects whether one fan is stalled, from its readings over time.
 #[derive(Clone, Debug, Default)]
-pub struct StallDetector {
+pub(crate) struct StallDetector {
     /// Since when it is driven and reads 0 rpm.
     still_since: Option<Timestamp>,
 }
@@ -26,7 +26,7 @@ pub struct StallDetector {
 impl StallDetector {
     /// Adds a reading. Returns whether the fan is stalled, or nothing without a tachometer or duty
     /// cycle.
-    pub fn add(&mut self, reading: FanReading, now: Timestamp) -> Option<bool> {
+    pub(crate) fn add(&mut self, reading: FanReading, now: Timestamp) -> Option<bool> {
         let since = self.still_since.take().unwrap_or(now);
         let (rpm, duty) = reading.rpm.zip(reading.duty)?;
         if rpm > 0 || duty <= 0.0 {

@@ -15,17 +15,17 @@ use super::question::{ALL, Question};
 /// The child asks no further question of an exchange after this time. A healthy firmware answers
 /// all questions faster, and it is much less than the interval of the sampler, which has to wait
 /// for the exchange.
-pub const MAX_EXCHANGE_TIME: Duration = Duration::from_millis(50);
+pub(crate) const MAX_EXCHANGE_TIME: Duration = Duration::from_millis(50);
 
 /// The maximum number of questions in an exchange: each question once.
 pub const MAX_QUESTIONS: usize = ALL.len();
 
 /// The maximum size of all answers of an exchange.
-pub const MAX_ANSWER_BYTES: usize = ALL.len() * (MAX_BYTES + 64);
+pub(crate) const MAX_ANSWER_BYTES: usize = ALL.len() * (MAX_BYTES + 64);
 
 /// Encodes questions; nothing if one of them is not in the list.
 #[must_use]
-pub fn encode_questions(questions: &[Question]) -> Option<Vec<u8>> {
+pub(crate) fn encode_questions(questions: &[Question]) -> Option<Vec<u8>> {
     questions
         .iter()
         .map(|question| question.to_byte())

@@ -26,17 +26,17 @@ const IS_RESPONSE: u32 = 0x8000_0000;
 const ZEROS: [u8; TEXT_BYTES] = [0; TEXT_BYTES];
 
 /// The size of the largest message.
-pub const MAX_BYTES: usize = HEADER + TAG_HEADER + TEXT_BYTES + 4;
+pub(crate) const MAX_BYTES: usize = HEADER + TAG_HEADER + TEXT_BYTES + 4;
 
 /// The message that asks a question.
 #[must_use]
-pub fn request(question: Question) -> Vec<u8> {
+pub(crate) fn request(question: Question) -> Vec<u8> {
     request_reusing(Vec::new(), question)
 }
 
 /// The same in the memory of an earlier message, to save an allocation.
 #[must_use]
-pub fn request_reusing(mut message: Vec<u8>, question: Question) -> Vec<u8> {
+pub(crate) fn request_reusing(mut message: Vec<u8>, question: Question) -> Vec<u8> {
     message.clear();
     match question {
         Question::Text(command) => {
@@ -70,7 +70,7 @@ fn header(message: &mut Vec<u8>, id: u32, bytes: usize) {
 
 /// A message without the zeros at its end.
 #[must_use]
-pub fn without_trailing_zeros(message: &[u8]) -> &[u8] {
+pub(crate) fn without_trailing_zeros(message: &[u8]) -> &[u8] {
     // In steps of sixteen bytes, because every text message has 4 KiB.
     let (_, chunks) = message.as_rchunks::<16>();
     let zeros = 16
@@ -160,7 +160,7 @@ fn length(bytes: usize) -> u32 {
 }
 
 /// Builds responses of the firmware for recordings and tests.
-pub mod response {
+pub(crate) mod response {
     use super::{
         HEADER, IS_RESPONSE, SUCCESS, TAG_HEADER, TEXT_BYTES, length, request, request_reusing,
     };
@@ -168,7 +168,7 @@ pub mod response {
 
     /// The response with a text, which is cut if it is too long. It takes the memory of `message`.
     #[must_use]
-    pub fn text(message: Vec<u8>, question: Question, text: &[u8]) -> Vec<u8> {
+    pub(crate) fn text(message: Vec<u8>, question: Question, text: &[u8]) -> Vec<u8> {
         let text = &text[..text.len().min(TEXT_BYTES - 5)];
         let mut message = request_reusing(message, question);
         put(&mut message, 4, SUCCESS);
@@ -191,7 +191,7 @@ pub mod response {
 
     /// The response with words.
     #[must_use]
-    pub fn words(question: Question, words: &[u32]) -> Vec<u8> {
+    pub(crate) fn words(question: Question, words: &[u32]) -> Vec<u8> {
         let mut message = request(question);
         put(&mut message, 4, SUCCESS);
         put(
@@ -207,7 +207,7 @@ pub mod response {
 
     /// The response of a firmware that does not know the tag.
     #[must_use]
-    pub fn unanswered(question: Question) -> Vec<u8> {
+    pub(crate) fn unanswered(question: Question) -> Vec<u8> {
         let mut message = request(question);
         put(&mut message, 4, SUCCESS);
         message

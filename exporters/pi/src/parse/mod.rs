@@ -17,10 +17,10 @@ pub mod exchange;
 pub mod message;
 pub mod pmic;
 pub mod question;
-pub mod reading;
+pub(crate) mod reading;
 pub mod sysfs;
 pub mod text;
-pub mod throttle;
+pub(crate) mod throttle;
 
 /// Why bytes could not be parsed to a value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -39,7 +39,7 @@ pub enum ParseError {
 impl ParseError {
     /// The error for bytes in another format. It quotes the first of them.
     #[must_use]
-    pub fn malformed(bytes: &[u8]) -> ParseError {
+    pub(crate) fn malformed(bytes: &[u8]) -> ParseError {
         const QUOTED: usize = 60;
         ParseError::Malformed(
             String::from_utf8_lossy(bytes.get(..QUOTED).unwrap_or(bytes)).into_owned(),

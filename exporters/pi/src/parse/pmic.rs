@@ -8,7 +8,7 @@ use super::ParseError;
 use super::text::{decimal, without_error};
 
 /// The input of the board, which has a voltage and no current.
-pub const INPUT: &str = "EXT5V";
+pub(crate) const INPUT: &str = "EXT5V";
 /// More lines than any board has.
 const MOST_LINES: usize = 100;
 /// Longer than any name of a rail.

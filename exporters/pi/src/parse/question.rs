@@ -22,7 +22,8 @@ pub enum Clock {
 
 impl Clock {
     /// Every clock.
-    pub const ALL: [Clock; 5] = [Clock::Arm, Clock::Core, Clock::V3d, Clock::H264, Clock::Isp];
+    pub(crate) const ALL: [Clock; 5] =
+        [Clock::Arm, Clock::Core, Clock::V3d, Clock::H264, Clock::Isp];
 
     /// Its name in commands and labels.
     #[must_use]
@@ -63,7 +64,7 @@ pub enum Rail {
 
 impl Rail {
     /// Every rail.
-    pub const ALL: [Rail; 4] = [Rail::Core, Rail::SdramC, Rail::SdramI, Rail::SdramP];
+    pub(crate) const ALL: [Rail; 4] = [Rail::Core, Rail::SdramC, Rail::SdramI, Rail::SdramP];
 
     /// Its name in commands and labels.
     #[must_use]
@@ -150,7 +151,7 @@ impl Tag {
     /// Its number and the words of its value, with space for the response
     /// (`raspberrypi-firmware.h`, `vcmailbox` manual page).
     #[must_use]
-    pub fn request(self) -> (u32, Vec<u32>) {
+    pub(crate) fn request(self) -> (u32, Vec<u32>) {
         match self {
             Tag::FirmwareBuild => (0x0000_0001, vec![0]),
             Tag::ClockRequested(clock) => (0x0003_0002, vec![clock.id(), 0]),
@@ -175,7 +176,7 @@ pub enum Question {
 }
 
 /// All questions.
-pub const ALL: [Question; 30] = {
+pub(crate) const ALL: [Question; 30] = {
     use Question::{Tag as T, Text as C};
     [
         C(Command::GetThrottled),

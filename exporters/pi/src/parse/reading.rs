@@ -6,7 +6,7 @@ use super::{ParseError, text};
 
 /// A value of the firmware.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub(crate) enum Reading {
     /// Measured frequency of a clock, Hz.
     Frequency(Clock),
     /// Voltage of a rail, V.
@@ -24,7 +24,7 @@ pub enum Reading {
 impl Reading {
     /// The command that reads it.
     #[must_use]
-    pub fn command(self) -> Command {
+    pub(crate) fn command(self) -> Command {
         match self {
             Reading::Frequency(clock) => Command::MeasureClock(clock),
             Reading::Volts(rail) => Command::MeasureVolts(rail),
@@ -37,7 +37,7 @@ impl Reading {
 
     /// The tag that reads the same value, if there is one.
     #[must_use]
-    pub fn tag(self) -> Option<Tag> {
+    pub(crate) fn tag(self) -> Option<Tag> {
         match self {
             Reading::Frequency(clock) => Some(Tag::ClockMeasured(clock)),
             Reading::Volts(rail) => Some(Tag::Volts(rail)),
@@ -53,7 +53,7 @@ impl Reading {
     /// # Errors
     /// `malformed` if the format is unexpected; `unsupported` for an impossible hard limit. Some
     /// versions of the firmware answer 0 if it is not configured; then only the tag has the value.
-    pub fn parse_text(self, answer: &[u8]) -> Result<f64, ParseError> {
+    pub(crate) fn parse_text(self, answer: &[u8]) -> Result<f64, ParseError> {
         let setting = |name| text::setting(answer, name);
         match self {
             // Exact up to 2^53, far above any frequency.
@@ -71,7 +71,7 @@ impl Reading {
 
     /// Converts the answer to the tag from Hz, µV or m°C.
     #[must_use]
-    pub fn convert_tag(self, number: u32) -> f64 {
+    pub(crate) fn convert_tag(self, number: u32) -> f64 {
         match self {
             Reading::Frequency(_) | Reading::ArmMax => f64::from(number),
             Reading::Volts(_) => f64::from(number) / 1e6,

@@ -56,7 +56,7 @@ pub fn celsius(content: &[u8]) -> Result<Option<f64>, ParseError> {
 
 /// The temperature, if it is possible: above −40 °C and below 200 °C.
 #[must_use]
-pub fn plausible(celsius: f64) -> Option<f64> {
+pub(crate) fn plausible(celsius: f64) -> Option<f64> {
     (celsius > COLDEST && celsius < HOTTEST).then_some(celsius)
 }
 
@@ -64,7 +64,7 @@ pub fn plausible(celsius: f64) -> Option<f64> {
 ///
 /// # Errors
 /// As [`integer`]; `malformed` also for an impossible voltage.
-pub fn microvolts(content: &[u8]) -> Result<f64, ParseError> {
+pub(crate) fn microvolts(content: &[u8]) -> Result<f64, ParseError> {
     let value = integer(content)?;
     #[expect(clippy::cast_precision_loss, reason = "below 30 million")]
     let volts = value as f64 / 1e6;
@@ -87,7 +87,7 @@ pub fn kilohertz(content: &[u8]) -> Result<u64, ParseError> {
 /// A label value from the name of a sensor: lower case, with underscores (`Sensor 1` becomes
 /// `sensor_1`).
 #[must_use]
-pub fn label(name: &str) -> String {
+pub(crate) fn label(name: &str) -> String {
     let letters = name.trim().chars().take(40);
     letters
         .map(|letter| {

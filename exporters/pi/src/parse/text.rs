@@ -78,7 +78,7 @@ pub fn setting(answer: &[u8], name: &str) -> Result<u64, ParseError> {
 /// # Errors
 /// `unsupported` for a command that is not registered, `refused` for any other error, `malformed`
 /// if it is not UTF-8.
-pub fn without_error(answer: &[u8]) -> Result<&str, ParseError> {
+pub(crate) fn without_error(answer: &[u8]) -> Result<&str, ParseError> {
     let text =
         std::str::from_utf8(answer.trim_ascii()).map_err(|_| ParseError::malformed(answer))?;
     match text.strip_prefix("error=") {

@@ -17,7 +17,7 @@ pub enum Condition {
 
 impl Condition {
     /// Every condition, in the order of its bits.
-    pub const ALL: [Condition; 4] = [
+    pub(crate) const ALL: [Condition; 4] = [
         Condition::UnderVoltage,
         Condition::FrequencyCapped,
         Condition::Throttled,
@@ -53,7 +53,7 @@ impl Bits {
     /// Whether it has been active since boot. Read through a property tag: since the bit was last
     /// cleared.
     #[must_use]
-    pub fn since(self, condition: Condition) -> bool {
+    pub(crate) fn since(self, condition: Condition) -> bool {
         self.0 >> (condition as u32 + 16) & 1 == 1
     }
 }

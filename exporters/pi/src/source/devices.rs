@@ -25,7 +25,7 @@ use crate::parse::question::Question;
 ///
 /// # Errors
 /// As [`child::serve`].
-pub fn serve(folder: &Path, lock: Option<&Path>) -> Result<(), Failure> {
+pub(crate) fn serve(folder: &Path, lock: Option<&Path>) -> Result<(), Failure> {
     let mut devices = Devices::new(folder);
     child::serve(lock, |questions, memory| {
         // A single question has no time limit.
@@ -38,7 +38,7 @@ pub fn serve(folder: &Path, lock: Option<&Path>) -> Result<(), Failure> {
 
 /// The devices in a folder.
 #[derive(Debug)]
-pub struct Devices {
+pub(crate) struct Devices {
     folder: PathBuf,
     gencmd: State,
     vcio: State,
@@ -66,7 +66,7 @@ enum Opened {
 impl Devices {
     /// The devices in `folder` (`/dev`), not yet opened.
     #[must_use]
-    pub fn new(folder: &Path) -> Devices {
+    pub(crate) fn new(folder: &Path) -> Devices {
         let (gencmd, vcio) = (State::default(), State::default());
         Devices {
             folder: folder.to_owned(),
@@ -79,7 +79,7 @@ impl Devices {
     /// Answers the questions of one exchange ([`exchange`]) in order, the first always and the
     /// others until `out_of_time` returns true. Reuses the memory of `packed`. Blocks as long as
     /// the firmware does.
-    pub fn answers(
+    pub(crate) fn answers(
         &mut self,
         questions: &[u8],
         mut packed: Vec<u8>,

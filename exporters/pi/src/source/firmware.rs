@@ -26,7 +26,7 @@ const BOUNDS: Bounds = Bounds {
 };
 
 /// Asks the firmware. Tests replace the child process with a fake.
-pub trait AskFirmware: Send {
+pub(crate) trait AskFirmware: Send {
     /// Sends the questions and waits at most `deadline`. Returns the answers in the order of the
     /// questions. If the firmware is slow, only the first questions have an answer, but at least
     /// one.
@@ -45,7 +45,7 @@ pub trait AskFirmware: Send {
 
 /// The child process that asks the firmware.
 #[derive(Debug)]
-pub struct Mailbox {
+pub(crate) struct Mailbox {
     child: Child,
 }
 
@@ -55,7 +55,7 @@ impl Mailbox {
     ///
     /// # Errors
     /// As [`Child::start`].
-    pub fn start(arguments: &[String]) -> Result<Mailbox, Failure> {
+    pub(crate) fn start(arguments: &[String]) -> Result<Mailbox, Failure> {
         Ok(Mailbox {
             child: Child::start(arguments, BOUNDS)?,
         })
@@ -85,7 +85,7 @@ impl AskFirmware for Mailbox {
 }
 
 /// The firmware, shared by all polls.
-pub struct Firmware {
+pub(crate) struct Firmware {
     /// Locked during an exchange, at most for its deadline. The firmware answers one question at a
     /// time anyway, and while it hangs the next exchange fails immediately.
     mailbox: Mutex<Box<dyn AskFirmware>>,
@@ -100,7 +100,7 @@ pub struct Firmware {
 impl Firmware {
     /// The firmware that `mailbox` asks. `deadline` is the limit for each exchange.
     #[must_use]
-    pub fn new(mailbox: Box<dyn AskFirmware>, deadline: Duration) -> Firmware {
+    pub(crate) fn new(mailbox: Box<dyn AskFirmware>, deadline: Duration) -> Firmware {
         Firmware {
             mailbox: Mutex::new(mailbox),
             refused: Mutex::default(),
@@ -115,7 +115,7 @@ impl Firmware {
     /// `absent` or `denied` if no device can be opened; `refused` or `unsupported` if the firmware
     /// refuses the command, which is then not asked again; `timeout`, `blocked` or `lost` if there
     /// is no answer.
-    pub fn text(&self, command: Command) -> Result<Vec<u8>, Failure> {
+    pub(crate) fn text(&self, command: Command) -> Result<Vec<u8>, Failure> {
         self.ask(&[Question::Text(command)]).text(command)
     }
 
@@ -123,12 +123,12 @@ impl Firmware {
     ///
     /// # Errors
     /// As [`Firmware::text`].
-    pub fn number(&self, tag: Tag) -> Result<u32, Failure> {
+    pub(crate) fn number(&self, tag: Tag) -> Result<u32, Failure> {
         self.ask(&[Question::Tag(tag)]).number(tag)
     }
 
     /// Asks several questions, in one exchange if the firmware answers quickly.
-    pub fn ask(&self, questions: &[Question]) -> Answers<'_> {
+    pub(crate) fn ask(&self, questions: &[Question]) -> Answers<'_> {
         let mut answers = Answers {
             firmware: self,
             answers: Vec::with_capacity(questions.len()),
@@ -138,22 +138,22 @@ impl Firmware {
     }
 
     /// Whether a question was refused and is not asked again.
-    pub fn has_refused(&self, question: Question) -> bool {
+    pub(crate) fn has_refused(&self, question: Question) -> bool {
         lock(&self.refused).contains_key(&question)
     }
 
     /// The time of a question that has exceeded its deadline and has no answer yet.
-    pub fn busy_since(&self) -> Option<Timestamp> {
+    pub(crate) fn busy_since(&self) -> Option<Timestamp> {
         lock(&self.mailbox).busy_since()
     }
 
     /// The device that answered the last command.
-    pub fn device(&self) -> Option<Device> {
+    pub(crate) fn device(&self) -> Option<Device> {
         *lock(&self.device)
     }
 
     /// The names of the refused questions, and the reasons.
-    pub fn refusals(&self) -> Vec<(String, String)> {
+    pub(crate) fn refusals(&self) -> Vec<(String, String)> {
         lock(&self.refused)
             .iter()
             .map(|(question, (_, reason))| (question.name(), reason.clone()))
@@ -198,14 +198,14 @@ impl Firmware {
 }
 
 /// The answers to several questions. Each can be taken once.
-pub struct Answers<'f> {
+pub(crate) struct Answers<'f> {
     firmware: &'f Firmware,
     answers: Vec<(Question, Result<Answer, Failure>)>,
 }
 
 impl Answers<'_> {
     /// Asks more questions, except those that have an answer or were refused earlier.
-    pub fn ask(&mut self, questions: &[Question]) {
+    pub(crate) fn ask(&mut self, questions: &[Question]) {
         let mut open = Vec::with_capacity(questions.len());
         for question in questions {
             if self.position(*question).is_some() {
@@ -262,7 +262,7 @@ impl Answers<'_> {
     ///
     /// # Errors
     /// As [`Firmware::text`].
-    pub fn text(&mut self, command: Command) -> Result<Vec<u8>, Failure> {
+    pub(crate) fn text(&mut self, command: Command) -> Result<Vec<u8>, Failure> {
         let question = Question::Text(command);
         let answer = self.take(question);
         match &answer {
@@ -283,7 +283,7 @@ impl Answers<'_> {
     ///
     /// # Errors
     /// As [`Firmware::text`].
-    pub fn number(&mut self, tag: Tag) -> Result<u32, Failure> {
+    pub(crate) fn number(&mut self, tag: Tag) -> Result<u32, Failure> {
         let question = Question::Tag(tag);
         let answer = self.take(question)?;
         self.firmware

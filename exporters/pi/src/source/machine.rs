@@ -21,13 +21,13 @@ const ENTRIES: usize = 256;
 
 /// The machine below a root.
 #[derive(Clone, Debug)]
-pub struct Machine {
+pub(crate) struct Machine {
     root: PathBuf,
 }
 
 /// A numbered device in `/sys/class`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClassDevice {
+pub(crate) struct ClassDevice {
     /// Its name or type (`rpi_volt`, `cpu-thermal`).
     pub name: String,
     /// Its folder.
@@ -37,7 +37,7 @@ pub struct ClassDevice {
 impl Machine {
     /// The machine below `root`.
     #[must_use]
-    pub fn new(root: &Path) -> Machine {
+    pub(crate) fn new(root: &Path) -> Machine {
         Machine {
             root: root.to_owned(),
         }
@@ -45,7 +45,7 @@ impl Machine {
 
     /// A path below the root.
     #[must_use]
-    pub fn at(&self, path: &str) -> PathBuf {
+    pub(crate) fn at(&self, path: &str) -> PathBuf {
         self.root.join(path)
     }
 
@@ -53,7 +53,7 @@ impl Machine {
     ///
     /// # Errors
     /// As [`bounded::list`].
-    pub fn chips(&self) -> Result<Vec<ClassDevice>, Failure> {
+    pub(crate) fn chips(&self) -> Result<Vec<ClassDevice>, Failure> {
         self.class_devices("sys/class/hwmon", "hwmon", "name")
     }
 
@@ -61,7 +61,7 @@ impl Machine {
     ///
     /// # Errors
     /// As [`bounded::list`].
-    pub fn zones(&self) -> Result<Vec<ClassDevice>, Failure> {
+    pub(crate) fn zones(&self) -> Result<Vec<ClassDevice>, Failure> {
         self.class_devices("sys/class/thermal", "thermal_zone", "type")
     }
 
@@ -69,7 +69,7 @@ impl Machine {
     ///
     /// # Errors
     /// As [`bounded::list`].
-    pub fn coolers(&self) -> Result<Vec<ClassDevice>, Failure> {
+    pub(crate) fn coolers(&self) -> Result<Vec<ClassDevice>, Failure> {
         self.class_devices("sys/class/thermal", "cooling_device", "type")
     }
 
@@ -77,7 +77,7 @@ impl Machine {
     ///
     /// # Errors
     /// As [`bounded::list`].
-    pub fn clocks(&self) -> Result<Vec<PathBuf>, Failure> {
+    pub(crate) fn clocks(&self) -> Result<Vec<PathBuf>, Failure> {
         let folder = self.at("sys/class/rtc");
         let names = bounded::list(&folder, ENTRIES)?;
         Ok(names.iter().map(|name| folder.join(name)).collect())
@@ -112,7 +112,7 @@ impl Machine {
     ///
     /// # Errors
     /// `absent` if there is none; as [`Machine::chips`].
-    pub fn chip(&self, name: &str) -> Result<PathBuf, Failure> {
+    pub(crate) fn chip(&self, name: &str) -> Result<PathBuf, Failure> {
         find_by_name(self.chips()?, name)
             .ok_or_else(|| Failure::new(FailureKind::Absent, "find", format!("the sensor {name}")))
     }
@@ -121,7 +121,7 @@ impl Machine {
     ///
     /// # Errors
     /// `absent` if there is none; as [`Machine::zones`].
-    pub fn cpu_zone(&self) -> Result<PathBuf, Failure> {
+    pub(crate) fn cpu_zone(&self) -> Result<PathBuf, Failure> {
         let zones = self.zones()?;
         let found = CPU_ZONES
             .iter()
@@ -136,7 +136,7 @@ impl Machine {
     ///
     /// # Errors
     /// As [`bounded::read`].
-    pub fn property(&self, path: &str) -> Result<Vec<u8>, Failure> {
+    pub(crate) fn property(&self, path: &str) -> Result<Vec<u8>, Failure> {
         let property = |root: &str| bounded::read(&self.at(root).join(path), LIMIT);
         property("proc/device-tree")
             .or_else(|first| property("sys/firmware/devicetree/base").map_err(|_| first))
@@ -146,7 +146,7 @@ impl Machine {
     ///
     /// # Errors
     /// As [`Machine::property`]; `malformed` if it is not one cell.
-    pub fn cell(&self, path: &str) -> Result<u32, Failure> {
+    pub(crate) fn cell(&self, path: &str) -> Result<u32, Failure> {
         let property = self.property(path)?;
         board::cell(&property)
             .ok_or_else(|| parse_failure(Path::new(path), ParseError::malformed(&property)))
@@ -154,7 +154,7 @@ impl Machine {
 
     /// The board, by the device tree.
     #[must_use]
-    pub fn board(&self) -> Board {
+    pub(crate) fn board(&self) -> Board {
         let property = |path| self.property(path).ok();
         let (model, compatible) = (property("model"), property("compatible"));
         let revision = property("system/linux,revision");
@@ -165,7 +165,7 @@ impl Machine {
     ///
     /// # Errors
     /// As [`bounded::read_text`].
-    pub fn kernel(&self) -> Result<String, Failure> {
+    pub(crate) fn kernel(&self) -> Result<String, Failure> {
         Ok(
             bounded::read_text(&self.at("proc/sys/kernel/osrelease"), LIMIT)?
                 .trim()
@@ -178,7 +178,7 @@ impl Machine {
     ///
     /// # Errors
     /// `absent` if this is not a Raspberry Pi.
-    pub fn identify(&self) -> Result<String, Failure> {
+    pub(crate) fn identify(&self) -> Result<String, Failure> {
         let board = self.board();
         if board.is_pi() {
             return Ok(if board.model.is_empty() {
@@ -222,7 +222,7 @@ pub(crate) const CPU_CLOCK: &str = "sys/bus/platform/devices/raspberrypi-cpufreq
 ///
 /// # Errors
 /// As [`bounded::read`]; `malformed` if it cannot be parsed.
-pub fn value<T>(
+pub(crate) fn value<T>(
     path: &Path,
     parse: impl FnOnce(&[u8]) -> Result<T, ParseError>,
 ) -> Result<T, Failure> {
@@ -234,7 +234,7 @@ pub fn value<T>(
 ///
 /// # Errors
 /// As [`value`], except `absent`.
-pub fn optional<T>(
+pub(crate) fn optional<T>(
     path: &Path,
     parse: impl FnOnce(&[u8]) -> Result<T, ParseError>,
 ) -> Result<Option<T>, Failure> {

@@ -6,8 +6,8 @@
 //!   killed, so only the child asks.
 //! - [`mailbox`]: the system call, the only `unsafe` code of this crate.
 
-pub mod devices;
-pub mod firmware;
-pub mod machine;
+pub(crate) mod devices;
+pub(crate) mod firmware;
+pub(crate) mod machine;
 mod mailbox;
 mod recorded;

@@ -12,13 +12,13 @@ use crate::parse::files::Lock;
 use crate::parse::wire::Role;
 
 /// The voters that dqlite aims at, and the fewest that survive the failure of one.
-pub const VOTERS_WANTED: usize = 3;
+pub(crate) const VOTERS_WANTED: usize = 3;
 /// The standbys that dqlite aims at.
 const STANDBYS_WANTED: usize = 3;
 
 /// The status of the cluster as this node sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClusterStatus {
+pub(crate) struct ClusterStatus {
     /// The members and the leader.
     pub view: ClusterView,
     /// Each voter and its status.
@@ -44,7 +44,7 @@ pub struct ClusterStatus {
 
 /// Whether a node may be stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SafeToStop {
+pub(crate) enum SafeToStop {
     /// The cluster still commits without it.
     Yes,
     /// The cluster does not commit without it, or Kubernetes is not back on another node.
@@ -56,7 +56,7 @@ pub enum SafeToStop {
 impl SafeToStop {
     /// The exit code of `gjallarhorn-exporter safe-to-stop`.
     #[must_use]
-    pub const fn exit_code(self) -> u8 {
+    pub(crate) const fn exit_code(self) -> u8 {
         match self {
             SafeToStop::Yes => 0,
             SafeToStop::No => 1,
@@ -66,7 +66,7 @@ impl SafeToStop {
 
     /// The answer as text in the HTTP response.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             SafeToStop::Yes => "yes",
             SafeToStop::No => "no",
@@ -76,7 +76,7 @@ impl SafeToStop {
 
     /// The value of the metric `quorum_safe_to_stop`; `None` is no sample.
     #[must_use]
-    pub const fn sample(self) -> Option<bool> {
+    pub(crate) const fn sample(self) -> Option<bool> {
         match self {
             SafeToStop::Yes => Some(true),
             SafeToStop::No => Some(false),
@@ -96,7 +96,7 @@ impl SafeToStop {
 
 /// The answer for one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StopAdvice {
+pub(crate) struct StopAdvice {
     /// The node. One that is no longer a member has the id 0 and the role spare.
     pub member: Member,
     /// The node's name.
@@ -109,7 +109,7 @@ pub struct StopAdvice {
 
 /// Numbers that are known only after every voter was probed. Each is the metric of its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Redundancy {
+pub(crate) struct Redundancy {
     /// Voters that answer.
     pub voters_online: usize,
     /// Voters that answer and are not known to be unable to write.
@@ -150,13 +150,13 @@ impl ClusterStatus {
 
     /// Voters that must agree before anything is committed.
     #[must_use]
-    pub fn quorum_size(&self) -> usize {
+    pub(crate) fn quorum_size(&self) -> usize {
         quorum_size(self.voters.len())
     }
 
     /// Whether one more voter may fail; `None` if that cannot be told.
     #[must_use]
-    pub fn ha(&self) -> Option<bool> {
+    pub(crate) fn ha(&self) -> Option<bool> {
         self.redundancy
             .map(|redundancy| redundancy.failures_tolerable >= 1)
     }
@@ -164,13 +164,13 @@ impl ClusterStatus {
     /// What `microk8s status` says: more than two members have the role voter, alive or not
     /// (`scripts/wrappers/status.py`).
     #[must_use]
-    pub fn ha_reported(&self) -> bool {
+    pub(crate) fn ha_reported(&self) -> bool {
         self.voters.len() > 2
     }
 
     /// Standbys that should be ready and are not.
     #[must_use]
-    pub fn standby_shortage(&self) -> Option<usize> {
+    pub(crate) fn standby_shortage(&self) -> Option<usize> {
         let [_, standbys_online, _] = self.members_online?;
         let wanted = STANDBYS_WANTED.min(self.view.members.len().saturating_sub(self.voters.len()));
         Some(wanted.saturating_sub(standbys_online))
@@ -263,7 +263,7 @@ fn difference(one: usize, other: usize) -> i64 {
 /// The reason. What this node's own files say comes first, since a person can fix it at once; then
 /// a lost quorum or leader; then what keeps a working cluster from surviving one more failure.
 #[must_use]
-pub fn ha_reason(cluster: &ClusterStatus, input: &Input) -> HaReason {
+pub(crate) fn ha_reason(cluster: &ClusterStatus, input: &Input) -> HaReason {
     if cluster.ha() == Some(true) {
         return HaReason::Ok;
     }
@@ -345,7 +345,7 @@ fn no_redundancy(cluster: &ClusterStatus) -> HaReason {
 
 /// The failure domains of the voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct FailureDomains {
+pub(crate) struct FailureDomains {
     /// Different domains among the voters.
     pub count: usize,
     /// Whether the quorum survives the loss of the domain with the most voters. `None` while all
@@ -356,7 +356,10 @@ pub struct FailureDomains {
 impl FailureDomains {
     /// From the domain of each effective voter and the size of the quorum; `None` without a voter.
     #[must_use]
-    pub fn of_voters(domains: impl Iterator<Item = u64>, quorum: usize) -> Option<FailureDomains> {
+    pub(crate) fn of_voters(
+        domains: impl Iterator<Item = u64>,
+        quorum: usize,
+    ) -> Option<FailureDomains> {
         let mut voters: BTreeMap<u64, usize> = BTreeMap::new();
         domains.for_each(|domain| *voters.entry(domain).or_default() += 1);
         let largest = voters.values().copied().max()?;

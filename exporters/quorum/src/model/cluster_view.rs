@@ -12,7 +12,7 @@ use crate::parse::wire::Role;
 
 /// The members and the leader, from the best source that answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClusterView {
+pub(crate) struct ClusterView {
     /// Whose member list this is.
     pub authority: Authority,
     /// The members, sorted by address; empty if no list is known.
@@ -30,7 +30,7 @@ pub struct ClusterView {
 impl ClusterView {
     /// The view that follows from the members' answers and from `cluster.yaml`.
     #[must_use]
-    pub fn from_input(input: &Input) -> ClusterView {
+    pub(crate) fn from_input(input: &Input) -> ClusterView {
         let leaders_claimed: Vec<String> = input
             .peers
             .iter()
@@ -63,12 +63,12 @@ impl ClusterView {
 
     /// The member at an address.
     #[must_use]
-    pub fn member(&self, address: &str) -> Option<&Member> {
+    pub(crate) fn member(&self, address: &str) -> Option<&Member> {
         self.members.iter().find(|member| member.address == address)
     }
 
     /// The members with a role.
-    pub fn with_role(&self, role: Role) -> impl Iterator<Item = &Member> {
+    pub(crate) fn with_role(&self, role: Role) -> impl Iterator<Item = &Member> {
         self.members
             .iter()
             .filter(move |member| member.role == role)
@@ -77,7 +77,7 @@ impl ClusterView {
     /// Whether the member list is from a voter or standby. Only then does it also prove who is
     /// *not* a member.
     #[must_use]
-    pub fn is_authoritative(&self) -> bool {
+    pub(crate) fn is_authoritative(&self) -> bool {
         matches!(
             self.authority,
             Authority::Leader | Authority::Voter | Authority::Standby
@@ -86,14 +86,14 @@ impl ClusterView {
 
     /// Whether a list has the same members with the same roles, in any order.
     #[must_use]
-    pub fn has_same_members(&self, members: &[Member]) -> bool {
+    pub(crate) fn has_same_members(&self, members: &[Member]) -> bool {
         sorted(members) == self.members
     }
 
     /// Compares the member list of a peer with this one; `None` if the peer does not answer or this
     /// list is not authoritative.
     #[must_use]
-    pub fn compare_members(&self, peer: &Peer) -> Option<Comparison> {
+    pub(crate) fn compare_members(&self, peer: &Peer) -> Option<Comparison> {
         let answer = peer.answer.as_ref().ok()?;
         if !self.is_authoritative() {
             return None;
@@ -123,7 +123,7 @@ impl ClusterView {
 
 /// How a peer's member list compares with the authoritative one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Comparison {
+pub(crate) enum Comparison {
     /// Both are the same.
     Same,
     /// They differ, although the peer receives every change.

@@ -5,12 +5,12 @@
 use super::input::Input;
 use crate::parse::etcd::Alarm;
 
-pub use super::input::etcd::{EtcdInput, Log};
+pub(crate) use super::input::etcd::{EtcdInput, Log};
 
 impl EtcdInput {
     /// The alarms and what to do, as part of a sentence; `None` without an alarm.
     #[must_use]
-    pub fn describe_alarms(&self, input: &Input) -> Option<String> {
+    pub(crate) fn describe_alarms(&self, input: &Input) -> Option<String> {
         let describe = |alarm: &Alarm| {
             let mut members = self
                 .alarms

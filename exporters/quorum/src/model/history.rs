@@ -18,7 +18,7 @@ const REMEMBERED: Duration = Duration::from_secs(120);
 
 /// What has been seen since this process started.
 #[derive(Clone, Debug, Default)]
-pub struct History {
+pub(crate) struct History {
     last_round: Option<Timestamp>,
     leader: Option<u64>,
     leader_since: Option<Timestamp>,
@@ -34,7 +34,7 @@ pub struct History {
 impl History {
     /// Adds a round of probes: who leads, and the Raft term on this node's disk if it could be
     /// read.
-    pub fn add_round(
+    pub(crate) fn add_round(
         &mut self,
         now: Timestamp,
         view: &ClusterView,
@@ -53,7 +53,7 @@ impl History {
     }
 
     /// Adds the last index of the longest log.
-    pub fn add_highest_index(&mut self, now: Timestamp, index: u64) {
+    pub(crate) fn add_highest_index(&mut self, now: Timestamp, index: u64) {
         while self
             .highest_indexes
             .front()
@@ -67,7 +67,7 @@ impl History {
     /// Whether a log that ended at `index` when it was read at `taken` has stalled: the longest log
     /// was beyond that index ten seconds earlier.
     #[must_use]
-    pub fn is_stalled(&self, index: u64, taken: Timestamp) -> bool {
+    pub(crate) fn is_stalled(&self, index: u64, taken: Timestamp) -> bool {
         let is_old = |then: &Timestamp| taken.monotonic.saturating_sub(then.monotonic) >= CATCH_UP;
         let then = self
             .highest_indexes
@@ -101,19 +101,19 @@ impl History {
 
     /// Elections seen.
     #[must_use]
-    pub fn leader_changes(&self) -> u64 {
+    pub(crate) fn leader_changes(&self) -> u64 {
         self.leader_changes
     }
 
     /// Time without a confirmed leader.
     #[must_use]
-    pub fn leaderless(&self) -> Duration {
+    pub(crate) fn leaderless(&self) -> Duration {
         self.leaderless
     }
 
     /// Since when the leader that is confirmed now has been seen as the leader.
     #[must_use]
-    pub fn leader_since(&self, view: &ClusterView) -> Option<Timestamp> {
+    pub(crate) fn leader_since(&self, view: &ClusterView) -> Option<Timestamp> {
         // The time is that of the last leader that a round has confirmed, which may be another.
         if self.leader != Some(view.leader.as_ref()?.id) {
             return None;

@@ -1,8 +1,8 @@
 //! Everything that is known about the cluster at one moment. Readings that are too old are not in
 //! it.
 
-pub mod etcd;
-pub mod kubernetes;
+pub(crate) mod etcd;
+pub(crate) mod kubernetes;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -16,11 +16,11 @@ use crate::labels::{DownCause, PeerFailure};
 use crate::parse::files::Lock;
 use crate::parse::wire::Leader;
 
-pub use crate::parse::wire::Member;
+pub(crate) use crate::parse::wire::Member;
 
 /// What one member answered.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PeerAnswer {
+pub(crate) struct PeerAnswer {
     /// The leader it names.
     pub leader: Option<Leader>,
     /// Its member list; empty or old on a spare.
@@ -31,7 +31,7 @@ pub struct PeerAnswer {
 
 /// One address that was probed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Peer {
+pub(crate) struct Peer {
     /// Host and port.
     pub address: String,
     /// What it answered in the last round, or why it did not.
@@ -41,13 +41,13 @@ pub struct Peer {
 impl Peer {
     /// Whether it answered.
     #[must_use]
-    pub fn is_up(&self) -> bool {
+    pub(crate) fn is_up(&self) -> bool {
         self.answer.is_ok()
     }
 
     /// Whether it names itself as the leader.
     #[must_use]
-    pub fn claims_to_lead(&self) -> bool {
+    pub(crate) fn claims_to_lead(&self) -> bool {
         let named = self
             .answer
             .as_ref()
@@ -59,7 +59,7 @@ impl Peer {
 
 /// The disk of one member, as the exporter on its host reads it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// Index of the last log entry.
     pub last_index: u64,
     /// Segments that are ready to be written.
@@ -79,26 +79,26 @@ pub struct Disk {
 
 /// Space for one more segment: dqlite allocates 8 MiB before it writes one (dqlite
 /// `src/raft/uv.h`).
-pub const SEGMENT_BYTES: u64 = 8 << 20;
+pub(crate) const SEGMENT_BYTES: u64 = 8 << 20;
 
 impl Disk {
     /// Whether dqlite certainly cannot write here. A missing open segment alone does not prove it:
     /// there may have been nothing to write since the start. So the log must have stalled too.
     #[must_use]
-    pub fn cannot_write(&self) -> bool {
+    pub(crate) fn cannot_write(&self) -> bool {
         !has_space_for_segment(self.free_bytes) || (self.open_segments == 0 && self.log_stalled)
     }
 }
 
 /// Whether the next segment can be allocated. Unknown free space counts as enough.
 #[must_use]
-pub fn has_space_for_segment(free_bytes: Option<u64>) -> bool {
+pub(crate) fn has_space_for_segment(free_bytes: Option<u64>) -> bool {
     free_bytes.is_none_or(|free| free >= SEGMENT_BYTES)
 }
 
 /// Which members another exporter can reach.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reachability {
+pub(crate) struct Reachability {
     /// The address of the member on whose host that exporter runs.
     pub observer: String,
     /// For each address that it probed, whether it answered.
@@ -107,7 +107,7 @@ pub struct Reachability {
 
 /// What the files of this node say about it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LocalNode {
+pub(crate) struct LocalNode {
     /// Its address in the cluster (`info.yaml`).
     pub address: Option<String>,
     /// MicroK8s' lock files that exist; `None` if the folder cannot be read.
@@ -119,7 +119,7 @@ pub struct LocalNode {
 impl LocalNode {
     /// What it does for the datastore.
     #[must_use]
-    pub fn kind(&self) -> NodeKind {
+    pub(crate) fn kind(&self) -> NodeKind {
         if self.has_only_etcd {
             NodeKind::Etcd
         } else {
@@ -129,7 +129,7 @@ impl LocalNode {
 
     /// Whether a lock file is known to exist.
     #[must_use]
-    pub fn has_lock(&self, lock: Lock) -> bool {
+    pub(crate) fn has_lock(&self, lock: Lock) -> bool {
         self.locks
             .as_ref()
             .is_some_and(|locks| locks.contains(&lock))
@@ -138,7 +138,7 @@ impl LocalNode {
 
 /// What the status of the cluster is computed from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Input {
+pub(crate) struct Input {
     /// This node.
     pub local: LocalNode,
     /// The last round of probes; empty if nobody could be probed (no key, no addresses).
@@ -172,7 +172,7 @@ pub struct Input {
 impl Input {
     /// The last probe of an address; `None` if it was not probed.
     #[must_use]
-    pub fn peer(&self, address: &str) -> Option<&Peer> {
+    pub(crate) fn peer(&self, address: &str) -> Option<&Peer> {
         self.peers.iter().find(|peer| peer.address == address)
     }
 
@@ -197,7 +197,7 @@ impl Input {
 
     /// Whether the datastore is etcd.
     #[must_use]
-    pub fn is_etcd(&self) -> bool {
+    pub(crate) fn is_etcd(&self) -> bool {
         self.local.kind() == NodeKind::Etcd
     }
 
@@ -216,14 +216,14 @@ impl Input {
 
     /// The last index of the longest log that is known.
     #[must_use]
-    pub fn highest_index(&self) -> Option<u64> {
+    pub(crate) fn highest_index(&self) -> Option<u64> {
         self.indexes().map(|(_, index)| index).max()
     }
 
     /// How many entries the log of a member is behind the longest one; `None` if its disk is
     /// unknown, or no other is known.
     #[must_use]
-    pub fn lag(&self, address: &str) -> Option<u64> {
+    pub(crate) fn lag(&self, address: &str) -> Option<u64> {
         // A single log would be compared with itself, and never be behind.
         if self.indexes().count() < 2 {
             return None;
@@ -234,7 +234,7 @@ impl Input {
 
     /// Another member whose exporter reaches this address.
     #[must_use]
-    pub fn reachable_from(&self, address: &str) -> Option<&str> {
+    pub(crate) fn reachable_from(&self, address: &str) -> Option<&str> {
         let is_other = |one: &&Reachability| {
             one.observer != address && self.local.address.as_ref() != Some(&one.observer)
         };

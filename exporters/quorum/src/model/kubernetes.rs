@@ -4,7 +4,7 @@
 //! - [`versions`]: which versions do not go together, and the order of an upgrade.
 
 mod objections;
-pub mod versions;
+pub(crate) mod versions;
 
 use std::net::IpAddr;
 
@@ -13,8 +13,8 @@ use super::{ClusterStatus, Input, Member, NodeKind};
 use crate::labels::{Duty, Mismatch};
 use crate::parse::kubernetes::Node;
 
-pub use super::input::kubernetes::{ApiState, Kubernetes};
-pub use super::machine::Machine;
+pub(crate) use super::input::kubernetes::{ApiState, Kubernetes};
+pub(crate) use super::machine::Machine;
 
 /// Adds the machines, and takes back each yes while Kubernetes is not known to run on all others.
 pub(super) fn add(cluster: &mut ClusterStatus, input: &Input) {

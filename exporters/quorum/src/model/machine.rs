@@ -7,7 +7,7 @@ use crate::parse::kubernetes::{MICROK8S_WORKER, Node, Version};
 
 /// A member with its Node, or one of the two alone.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Machine {
+pub(crate) struct Machine {
     /// The name of the member, or else of the Node.
     pub name: String,
     /// What it does in the cluster.
@@ -27,7 +27,7 @@ pub struct Machine {
 impl Machine {
     /// The version of its snap, or else of its kubelet.
     #[must_use]
-    pub fn version(&self) -> Option<Version> {
+    pub(crate) fn version(&self) -> Option<Version> {
         // Nothing runs on a Node that is left over, so its version must not count.
         if self.duty == Duty::LeftOver {
             return None;
@@ -37,7 +37,7 @@ impl Machine {
 
     /// The keys of the labels that contradict what it does.
     #[must_use]
-    pub fn wrong_labels(&self) -> Vec<&'static str> {
+    pub(crate) fn wrong_labels(&self) -> Vec<&'static str> {
         let Some(node) = &self.node else {
             return Vec::new();
         };

@@ -16,28 +16,26 @@
 //! voters that are known to have failed. Everything between is "cannot tell", so missing
 //! information never makes a stop look safer.
 
-pub mod cluster_status;
-pub mod cluster_view;
-pub mod etcd;
-pub mod history;
-pub mod input;
-pub mod kubernetes;
+pub(crate) mod cluster_status;
+pub(crate) mod cluster_view;
+pub(crate) mod etcd;
+pub(crate) mod history;
+pub(crate) mod input;
+pub(crate) mod kubernetes;
 mod machine;
-pub mod node_kind;
-pub mod node_names;
-pub mod safe_to_stop;
-pub mod voter_status;
+pub(crate) mod node_kind;
+pub(crate) mod node_names;
+pub(crate) mod safe_to_stop;
+pub(crate) mod voter_status;
 mod workers;
 
-pub use cluster_status::{ClusterStatus, SafeToStop, StopAdvice};
-pub use cluster_view::ClusterView;
-pub use input::{Disk, Input, LocalNode, Member, Peer, PeerAnswer, Reachability};
-pub use node_kind::NodeKind;
-pub use voter_status::{Uncertainty, VoterFault, VoterStatus};
+pub(crate) use cluster_status::{ClusterStatus, SafeToStop, StopAdvice};
+pub(crate) use input::{Disk, Input, LocalNode, Member, Peer, PeerAnswer, Reachability};
+pub(crate) use node_kind::NodeKind;
 
 /// Computes the status of the cluster from what is known.
 #[must_use]
-pub fn assess(input: &Input) -> ClusterStatus {
+pub(crate) fn assess(input: &Input) -> ClusterStatus {
     let mut cluster = ClusterStatus::new(input);
     cluster.ha_reason = cluster_status::ha_reason(&cluster, input);
     cluster.advice = safe_to_stop::advise_all(&cluster, input);

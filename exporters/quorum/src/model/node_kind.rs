@@ -10,7 +10,7 @@ use crate::parse::wire::Role;
 
 /// The kind of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum NodeKind {
+pub(crate) enum NodeKind {
     /// It has a control plane, and is a member of dqlite.
     #[default]
     Dqlite,
@@ -25,7 +25,7 @@ impl NodeKind {
     /// The kind of a node with these lock files. Without them it is taken for a member of dqlite,
     /// as MicroK8s installs it.
     #[must_use]
-    pub fn of(locks: Option<&BTreeSet<Lock>>) -> NodeKind {
+    pub(crate) fn of(locks: Option<&BTreeSet<Lock>>) -> NodeKind {
         match locks {
             Some(locks) if locks.contains(&Lock::Clustered) => NodeKind::Worker,
             Some(locks) if locks.contains(&Lock::NoDqlite) => NodeKind::Etcd,
@@ -35,13 +35,13 @@ impl NodeKind {
 
     /// The label `backend`.
     #[must_use]
-    pub fn backend(self) -> &'static str {
+    pub(crate) fn backend(self) -> &'static str {
         if self == NodeKind::Etcd { ETCD } else { DQLITE }
     }
 
     /// What its datastore calls a role.
     #[must_use]
-    pub fn role_word(self, role: Role) -> &'static str {
+    pub(crate) fn role_word(self, role: Role) -> &'static str {
         if self == NodeKind::Etcd && role == Role::Standby {
             LEARNER
         } else {
@@ -50,7 +50,7 @@ impl NodeKind {
     }
 
     /// The certificates of MicroK8s that such a node may use.
-    pub fn certificates(self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn certificates(self) -> impl Iterator<Item = &'static str> {
         CERTIFICATES.iter().copied().filter(move |file| match self {
             NodeKind::Worker => WORKER_CERTIFICATES.contains(file),
             _ if *file == "cluster.crt" => self == NodeKind::Dqlite,

@@ -7,19 +7,19 @@ use crate::parse::wire::Member;
 /// Host names by `host:port` or by host. A node without a name is called by the host part of its
 /// address.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct NodeNames(BTreeMap<String, String>);
+pub(crate) struct NodeNames(BTreeMap<String, String>);
 
 impl NodeNames {
     /// Sets the name of the member at `address`, or of every address of a host if there is no port
     /// in it. An empty name is ignored.
-    pub fn set(&mut self, address: &str, name: &str) {
+    pub(crate) fn set(&mut self, address: &str, name: &str) {
         if !name.is_empty() {
             self.0.insert(address.to_owned(), name.to_owned());
         }
     }
 
     /// Every address or host with its name.
-    pub fn all(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0
             .iter()
             .map(|(address, name)| (address.as_str(), name.as_str()))
@@ -27,13 +27,13 @@ impl NodeNames {
 
     /// Whether the node at an address has a name.
     #[must_use]
-    pub fn has_name(&self, address: &str) -> bool {
+    pub(crate) fn has_name(&self, address: &str) -> bool {
         self.0.contains_key(address) || self.0.contains_key(host(address))
     }
 
     /// The name of the node at an address.
     #[must_use]
-    pub fn name_of<'a>(&'a self, address: &'a str) -> &'a str {
+    pub(crate) fn name_of<'a>(&'a self, address: &'a str) -> &'a str {
         let host = host(address);
         self.0
             .get(address)
@@ -43,7 +43,7 @@ impl NodeNames {
 
     /// The address or host of a name; upper and lower case are the same.
     #[must_use]
-    pub fn address_of(&self, name: &str) -> Option<&str> {
+    pub(crate) fn address_of(&self, name: &str) -> Option<&str> {
         let mut named = self
             .0
             .iter()
@@ -54,7 +54,7 @@ impl NodeNames {
     /// Whether `text` is the id, address, host or name of this member, with or without its domain;
     /// upper and lower case are the same.
     #[must_use]
-    pub fn matches(&self, text: &str, member: &Member) -> bool {
+    pub(crate) fn matches(&self, text: &str, member: &Member) -> bool {
         let name = self.name_of(&member.address);
         let short = if self.has_name(&member.address) {
             gjallarhorn_text::host::short(name)
@@ -72,7 +72,7 @@ impl NodeNames {
 
 /// The host part of `host:port`; an IPv6 address loses its brackets.
 #[must_use]
-pub fn host(address: &str) -> &str {
+pub(crate) fn host(address: &str) -> &str {
     gjallarhorn_text::host::bare(address)
 }
 

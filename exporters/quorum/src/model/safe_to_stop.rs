@@ -299,7 +299,7 @@ const EXACT_UP_TO: usize = 9;
 
 /// The size of the largest group of these addresses in which everyone reaches everyone.
 #[must_use]
-pub fn largest_connected_group(addresses: &[&str], input: &Input) -> usize {
+pub(crate) fn largest_connected_group(addresses: &[&str], input: &Input) -> usize {
     let all = addresses.len();
     let linked = |one: &usize, other: &usize| {
         one == other || is_linked(addresses[*one], addresses[*other], input)
@@ -325,7 +325,7 @@ pub fn largest_connected_group(addresses: &[&str], input: &Input) -> usize {
 
 /// Pairs of these addresses of which the first does not reach the second.
 #[must_use]
-pub fn broken_links<'a>(addresses: &[&'a str], input: &Input) -> Vec<(&'a str, &'a str)> {
+pub(crate) fn broken_links<'a>(addresses: &[&'a str], input: &Input) -> Vec<(&'a str, &'a str)> {
     links(addresses)
         .filter(|(one, other)| reaches(one, other, input) == Some(false))
         .collect()

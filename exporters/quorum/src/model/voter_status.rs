@@ -11,7 +11,7 @@ use crate::labels::PeerFailure;
 
 /// What is known about one voter.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum VoterStatus {
+pub(crate) enum VoterStatus {
     /// It answers, follows the leader, and its log ended at the same index as the leader's.
     Verified,
     /// It answers, but something about it is uncertain. It counts as effective, but not as a reason
@@ -25,7 +25,7 @@ pub enum VoterStatus {
 
 /// Why the status of a voter is uncertain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Uncertainty {
+pub(crate) enum Uncertainty {
     /// It names no leader, or another one than the confirmed leader.
     NotFollowing,
     /// No exporter reports its disk.
@@ -54,7 +54,7 @@ pub enum Uncertainty {
 
 /// Why a voter counts as failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum VoterFault {
+pub(crate) enum VoterFault {
     /// It does not answer.
     NotResponding(PeerFailure),
     /// Its disk is full, or it has no open segment while the others write.
@@ -66,7 +66,7 @@ pub enum VoterFault {
 impl VoterStatus {
     /// The status of the voter at an address.
     #[must_use]
-    pub fn assess(address: &str, view: &ClusterView, input: &Input) -> VoterStatus {
+    pub(crate) fn assess(address: &str, view: &ClusterView, input: &Input) -> VoterStatus {
         let answer = match input.peer(address).map(|peer| &peer.answer) {
             // This comes before its disk: a dqlite that was stopped cleanly leaves no open segment.
             Some(Err(reason)) if input.reachable_from(address).is_none() => {
@@ -97,7 +97,7 @@ impl VoterStatus {
 
     /// Whether it counts as effective: it answers and is not known to be unable to write.
     #[must_use]
-    pub fn is_effective(&self) -> bool {
+    pub(crate) fn is_effective(&self) -> bool {
         matches!(self, VoterStatus::Verified | VoterStatus::Unverified(_))
             && !self.stays_behind()
             && *self != VoterStatus::Unverified(Uncertainty::LastSeenFailing)
@@ -105,25 +105,25 @@ impl VoterStatus {
 
     /// Whether it answers but its log stays behind the leader's.
     #[must_use]
-    pub fn stays_behind(&self) -> bool {
+    pub(crate) fn stays_behind(&self) -> bool {
         *self == VoterStatus::Unverified(Uncertainty::StaysBehind)
     }
 
     /// Whether a stop of another node may rely on it.
     #[must_use]
-    pub fn is_verified(&self) -> bool {
+    pub(crate) fn is_verified(&self) -> bool {
         *self == VoterStatus::Verified
     }
 
     /// Whether it may be working: it is not known to have failed.
     #[must_use]
-    pub fn may_be_working(&self) -> bool {
+    pub(crate) fn may_be_working(&self) -> bool {
         !matches!(self, VoterStatus::Failed(_))
     }
 
     /// Whether it has failed for certain. A timeout proves nothing: this node may be cut off.
     #[must_use]
-    pub fn has_certainly_failed(&self) -> bool {
+    pub(crate) fn has_certainly_failed(&self) -> bool {
         match self {
             VoterStatus::Failed(VoterFault::NotResponding(reason)) => !matches!(
                 reason,
@@ -136,7 +136,7 @@ impl VoterStatus {
 
     /// What a person should know about it; `None` for a verified voter.
     #[must_use]
-    pub fn describe(&self, node: &str, names: &NodeNames) -> Option<String> {
+    pub(crate) fn describe(&self, node: &str, names: &NodeNames) -> Option<String> {
         match self {
             VoterStatus::Verified => None,
             VoterStatus::Unverified(reason) | VoterStatus::Unknown(reason) => {
@@ -150,7 +150,7 @@ impl VoterStatus {
 impl VoterFault {
     /// The fault as part of a sentence.
     #[must_use]
-    pub fn describe(&self, node: &str) -> String {
+    pub(crate) fn describe(&self, node: &str) -> String {
         match self {
             VoterFault::NotResponding(reason) => {
                 format!("{node} is not responding: {}", reason.word())
@@ -168,7 +168,7 @@ impl VoterFault {
 impl Uncertainty {
     /// The reason as part of a sentence.
     #[must_use]
-    pub fn describe(&self, node: &str, names: &NodeNames) -> String {
+    pub(crate) fn describe(&self, node: &str, names: &NodeNames) -> String {
         match self {
             Uncertainty::NotFollowing => format!("{node} does not follow the leader"),
             Uncertainty::DiskUnknown => format!("cannot see from here whether {node} can write"),
@@ -207,13 +207,13 @@ impl Uncertainty {
 
     /// Whether it lasts until the voter's dqlite is restarted.
     #[must_use]
-    pub fn needs_restart(&self) -> bool {
+    pub(crate) fn needs_restart(&self) -> bool {
         matches!(self, Uncertainty::DiskWasFull | Uncertainty::StaysBehind)
     }
 
     /// Whether a report of another node's exporter would resolve it.
     #[must_use]
-    pub fn needs_other_exporters(&self) -> bool {
+    pub(crate) fn needs_other_exporters(&self) -> bool {
         matches!(
             self,
             Uncertainty::DiskUnknown

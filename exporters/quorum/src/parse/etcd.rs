@@ -21,7 +21,7 @@ const TEXT_LIMIT: usize = 300;
 
 /// The requests. A member answers the first two from memory, also without a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Request {
+pub(crate) enum Request {
     /// The leader, the log and the alarms.
     Status,
     /// The members. A learner refuses it.
@@ -34,7 +34,7 @@ pub enum Request {
 impl Request {
     /// The path of the method.
     #[must_use]
-    pub fn path(self) -> &'static str {
+    pub(crate) fn path(self) -> &'static str {
         match self {
             Request::Status => "/etcdserverpb.Maintenance/Status",
             Request::MemberList => "/etcdserverpb.Cluster/MemberList",
@@ -44,7 +44,7 @@ impl Request {
 
     /// The body: no compression, the length of the message, and the message.
     #[must_use]
-    pub fn body(self) -> &'static [u8] {
+    pub(crate) fn body(self) -> &'static [u8] {
         match self {
             Request::Status | Request::MemberList => &[0; 5],
             // The fields `key` and `count_only`.

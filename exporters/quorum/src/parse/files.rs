@@ -114,7 +114,7 @@ pub fn number(text: &str) -> Result<u64, Malformed> {
 
 label_values! {
     /// MicroK8s' lock files in `var/lock`. Most of them explain why high availability is off.
-    pub enum Lock {
+    pub(crate) enum Lock {
         /// The ha-cluster addon is enabled.
         HaCluster = "ha-cluster",
         /// This node is a worker and has no datastore.

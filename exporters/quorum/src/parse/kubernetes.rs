@@ -14,9 +14,9 @@ use crate::labels::ApiFault;
 mod tests;
 
 /// The label that MicroK8s gives a Node of its control plane.
-pub const MICROK8S_CONTROL_PLANE: &str = "node.kubernetes.io/microk8s-controlplane";
+pub(crate) const MICROK8S_CONTROL_PLANE: &str = "node.kubernetes.io/microk8s-controlplane";
 /// The label that it gives a Node that joins with `--worker`.
-pub const MICROK8S_WORKER: &str = "node.kubernetes.io/microk8s-worker";
+pub(crate) const MICROK8S_WORKER: &str = "node.kubernetes.io/microk8s-worker";
 /// The older label for the column ROLES of `kubectl get nodes`. Its value is the role.
 const ROLE: &str = "kubernetes.io/role";
 /// Labels that call a Node a part of the control plane.
@@ -55,14 +55,14 @@ pub struct Node {
 impl Node {
     /// Whether MicroK8s registered it as a node of the control plane, and not as a worker.
     #[must_use]
-    pub fn joined_control_plane(&self) -> bool {
+    pub(crate) fn joined_control_plane(&self) -> bool {
         self.control_plane_labels.contains(&MICROK8S_CONTROL_PLANE)
             && !self.worker_labels.contains(&MICROK8S_WORKER)
     }
 
     /// Whether its host runs under the name of another of these Nodes now.
     #[must_use]
-    pub fn is_left_over(&self, all: &[Node]) -> bool {
+    pub(crate) fn is_left_over(&self, all: &[Node]) -> bool {
         let shares_address = |other: &Node| {
             other
                 .addresses

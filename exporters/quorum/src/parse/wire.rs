@@ -15,7 +15,7 @@ mod tests;
 use gjallarhorn_metrics::label_values;
 
 /// The protocol version, sent once after connecting. It has no response.
-pub const HELLO: [u8; 8] = 1_u64.to_le_bytes();
+pub(crate) const HELLO: [u8; 8] = 1_u64.to_le_bytes();
 
 /// The size of a message's head.
 pub const HEAD_BYTES: usize = 8;
@@ -31,7 +31,7 @@ const MESSAGE_LIMIT: usize = 200;
 
 /// The requests. A node answers each from memory, and none changes anything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Request {
+pub(crate) enum Request {
     /// The leader (type 0).
     Leader,
     /// The members with their roles (type 16, format 1).
@@ -42,11 +42,11 @@ pub enum Request {
 
 impl Request {
     /// All requests, in the order in which they are sent.
-    pub const ALL: [Request; 3] = [Request::Leader, Request::Cluster, Request::Describe];
+    pub(crate) const ALL: [Request; 3] = [Request::Leader, Request::Cluster, Request::Describe];
 
     /// The message: the head, and a body of one word.
     #[must_use]
-    pub fn encoded(self) -> [u8; 16] {
+    pub(crate) fn encoded(self) -> [u8; 16] {
         let (kind, argument) = match self {
             Request::Leader => (0, 0),
             Request::Cluster => (16, 1),
@@ -161,7 +161,7 @@ label_values! {
 impl Role {
     /// The role of a number in the wire protocol and in `cluster.yaml`.
     #[must_use]
-    pub fn from_number(number: u64) -> Option<Role> {
+    pub(crate) fn from_number(number: u64) -> Option<Role> {
         Role::ALL.get(usize::try_from(number).ok()?).copied()
     }
 }

@@ -17,10 +17,10 @@ use ring::{hkdf, hmac};
 const SCHEME: &str = "Cluster ";
 
 /// What makes a request differ from all others.
-pub type Challenge = [u8; 16];
+pub(crate) type Challenge = [u8; 16];
 
 /// The keys that all members of a cluster can derive.
-pub struct ClusterSecret {
+pub(crate) struct ClusterSecret {
     requests: hmac::Key,
     responses: LessSafeKey,
 }
@@ -34,7 +34,7 @@ impl fmt::Debug for ClusterSecret {
 impl ClusterSecret {
     /// Derives the keys from the bytes of the cluster's private key.
     #[must_use]
-    pub fn derive(private_key: &[u8]) -> Option<ClusterSecret> {
+    pub(crate) fn derive(private_key: &[u8]) -> Option<ClusterSecret> {
         let secret =
             hkdf::Salt::new(hkdf::HKDF_SHA256, b"gjallarhorn quorum 1").extract(private_key);
         let requests = secret
@@ -51,7 +51,7 @@ impl ClusterSecret {
     /// A new challenge, and the header `Authorization` of a request with this query. `None` if the
     /// system has no random numbers.
     #[must_use]
-    pub fn sign(&self, query: &str) -> Option<(Challenge, String)> {
+    pub(crate) fn sign(&self, query: &str) -> Option<(Challenge, String)> {
         let challenge: Challenge = rand::generate(&SystemRandom::new()).ok()?.expose();
         let mac = hmac::sign(&self.requests, &[&challenge, query.as_bytes()].concat());
         Some((
@@ -65,7 +65,7 @@ impl ClusterSecret {
 
     /// The challenge of a request, if a member signed it.
     #[must_use]
-    pub fn verify(&self, query: &str, authorization: &str) -> Option<Challenge> {
+    pub(crate) fn verify(&self, query: &str, authorization: &str) -> Option<Challenge> {
         let bytes = BASE64_STANDARD
             .decode(authorization.strip_prefix(SCHEME)?)
             .ok()?;
@@ -76,7 +76,7 @@ impl ClusterSecret {
 
     /// Encrypts the response to a challenge. `None` if the system has no random numbers.
     #[must_use]
-    pub fn encrypt(&self, challenge: Challenge, response: &[u8]) -> Option<Vec<u8>> {
+    pub(crate) fn encrypt(&self, challenge: Challenge, response: &[u8]) -> Option<Vec<u8>> {
         let nonce: [u8; NONCE_LEN] = rand::generate(&SystemRandom::new()).ok()?.expose();
         let mut bytes = response.to_vec();
         let unique = Nonce::assume_unique_for_key(nonce);
@@ -88,7 +88,7 @@ impl ClusterSecret {
 
     /// The response, if a member encrypted it for this challenge.
     #[must_use]
-    pub fn decrypt(&self, challenge: Challenge, body: &[u8]) -> Option<Vec<u8>> {
+    pub(crate) fn decrypt(&self, challenge: Challenge, body: &[u8]) -> Option<Vec<u8>> {
         let (nonce, bytes) = body.split_first_chunk()?;
         let (nonce, mut bytes) = (Nonce::assume_unique_for_key(*nonce), bytes.to_vec());
         Some(

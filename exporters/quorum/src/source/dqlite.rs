@@ -29,13 +29,14 @@ use super::peer_exporters::OwnRuntime;
 use crate::parse::wire::{Description, Leader, Member};
 use probe::{Peer, ProbeContext};
 
-pub use connection::Resolver;
+pub(crate) use connection::Resolver;
 pub(super) use connection::{Lookup, connect_first};
-pub use failure::{PeerFailure, ProbeError, Step};
+pub(crate) use failure::Step;
+pub(crate) use failure::{PeerFailure, ProbeError};
 
 /// The timeout of each step. A probe takes at most the sum, with three requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Timeouts {
+pub(crate) struct Timeouts {
     /// Resolving the host name.
     pub resolve: Duration,
     /// Connecting.
@@ -68,7 +69,7 @@ impl Default for Timeouts {
 
 /// What a peer answered.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PeerStatus {
+pub(crate) struct PeerStatus {
     /// The leader it names; `None` if it knows none. Standbys and spares never know one.
     pub leader: Option<Leader>,
     /// Its member list. That of a spare is empty or old.
@@ -85,7 +86,7 @@ pub struct PeerStatus {
 
 /// How long the steps of connecting took.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ConnectTimes {
+pub(crate) struct ConnectTimes {
     /// Resolving the host name; zero for an IP address.
     pub resolve: Duration,
     /// Connecting.
@@ -96,7 +97,7 @@ pub struct ConnectTimes {
 
 /// The last probe of a peer.
 #[derive(Clone, Debug)]
-pub struct ProbeResult {
+pub(crate) struct ProbeResult {
     /// Host and port, as the cluster names it.
     pub address: String,
     /// When the round of this probe began. It is older than the last round while a failing peer is
@@ -110,7 +111,7 @@ pub struct ProbeResult {
 
 /// Counters of one peer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Counters {
+pub(crate) struct Counters {
     /// Requests sent.
     pub requests: u64,
     /// Connections begun.
@@ -126,7 +127,7 @@ const MAX_PEERS: usize = 100;
 
 /// The peers of a cluster, and the open connections to them.
 #[derive(Debug)]
-pub struct DqliteClient {
+pub(crate) struct DqliteClient {
     timeouts: Timeouts,
     resolver: Resolver,
     seed: u64,
@@ -140,7 +141,11 @@ impl DqliteClient {
     ///
     /// # Errors
     /// The async runtime cannot be created.
-    pub fn new(timeouts: Timeouts, resolver: Resolver, seed: u64) -> Result<DqliteClient, Failure> {
+    pub(crate) fn new(
+        timeouts: Timeouts,
+        resolver: Resolver,
+        seed: u64,
+    ) -> Result<DqliteClient, Failure> {
         let runtime = OwnRuntime::new().map_err(|error| {
             Failure::new(FailureKind::of_io(&error), "start", "the dqlite client").because(error)
         })?;
@@ -160,7 +165,7 @@ impl DqliteClient {
     }
 
     /// Probes every peer in the next round, even one that failed a moment ago.
-    pub fn end_backoff(&mut self) {
+    pub(crate) fn end_backoff(&mut self) {
         self.peers.values_mut().for_each(Peer::end_backoff);
     }
 

@@ -8,9 +8,9 @@
 //!   endpoint.
 //! - [`members`]: from etcd's member list to addresses and host names.
 
-pub mod access;
+pub(crate) mod access;
 mod connection;
-pub mod members;
+pub(crate) mod members;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -33,7 +33,7 @@ const GROWTH_PROVES_QUORUM: Duration = Duration::from_secs(30);
 
 /// What a round of probes found.
 #[derive(Debug)]
-pub struct Round {
+pub(crate) struct Round {
     /// The probe of each member.
     pub results: Vec<ProbeResult>,
     /// What each member that answered says about itself, by address.
@@ -50,7 +50,7 @@ type Answers = BTreeMap<Endpoint, Result<Answer, ProbeError>>;
 
 /// The members of a cluster, and the open connections to them.
 #[derive(Debug)]
-pub struct EtcdClient {
+pub(crate) struct EtcdClient {
     timeouts: Timeouts,
     runtime: OwnRuntime,
     links: BTreeMap<Endpoint, Link>,
@@ -67,7 +67,7 @@ impl EtcdClient {
     ///
     /// # Errors
     /// The async runtime cannot be created.
-    pub fn new(timeouts: Timeouts, members: Vec<EtcdMember>) -> Result<EtcdClient, Failure> {
+    pub(crate) fn new(timeouts: Timeouts, members: Vec<EtcdMember>) -> Result<EtcdClient, Failure> {
         let runtime = OwnRuntime::new().map_err(|error| {
             Failure::new(FailureKind::of_io(&error), "start", "the etcd client").because(error)
         })?;

@@ -31,7 +31,7 @@ const LIMIT_BYTES: usize = 64 * 1024;
 const SESSIONS: usize = 64;
 
 /// What is needed for a TLS connection to a peer.
-pub struct Identity {
+pub(crate) struct Identity {
     pub(crate) tls: Arc<ClientConfig>,
     /// The name that a peer's certificate must have.
     pub(crate) server_name: ServerName<'static>,
@@ -52,7 +52,7 @@ impl fmt::Debug for Identity {
 
 /// The files of the identity. They are read again only if they changed.
 #[derive(Debug)]
-pub struct IdentityFiles {
+pub(crate) struct IdentityFiles {
     certificate: PathBuf,
     key: PathBuf,
     cached: Option<([FileVersion; 2], Arc<Identity>)>,
@@ -64,7 +64,7 @@ type FileVersion = Option<(u64, u64, i64, i64)>;
 impl IdentityFiles {
     /// The files `cluster.crt` and `cluster.key` in `folder`; nothing is read yet.
     #[must_use]
-    pub fn new(folder: &Path) -> IdentityFiles {
+    pub(crate) fn new(folder: &Path) -> IdentityFiles {
         IdentityFiles {
             certificate: folder.join("cluster.crt"),
             key: folder.join("cluster.key"),
@@ -78,7 +78,7 @@ impl IdentityFiles {
     /// As [`bounded::read`]; `malformed`: no certificate, no key, or the two do not match, as in
     /// the middle of a rotation; `unsupported`: a certificate without a DNS name. The cached
     /// identity is dropped then.
-    pub fn current(&mut self) -> Result<Arc<Identity>, Failure> {
+    pub(crate) fn current(&mut self) -> Result<Arc<Identity>, Failure> {
         let versions = [version(&self.certificate), version(&self.key)];
         if let Some((_, identity)) = self.cached.as_ref().filter(|(known, _)| *known == versions) {
             return Ok(Arc::clone(identity));

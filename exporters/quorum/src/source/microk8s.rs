@@ -37,14 +37,14 @@ const MAX_LOCK_FILES: usize = 1000;
 
 /// MicroK8s on the machine below a root.
 #[derive(Clone, Debug)]
-pub struct Microk8s {
+pub(crate) struct Microk8s {
     root: PathBuf,
     backend: Option<PathBuf>,
 }
 
 /// The file `cluster.yaml`, in which go-dqlite keeps the member list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClusterYaml {
+pub(crate) struct ClusterYaml {
     /// The members.
     pub members: Vec<Member>,
     /// When it was written, since 1970 UTC. That happens every 30 seconds while there is a leader.
@@ -53,7 +53,7 @@ pub struct ClusterYaml {
 
 /// The installed snap.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Snap {
+pub(crate) struct Snap {
     /// Its version: `v1.32.3`.
     pub version: String,
     /// Its revision: a number, or `x1` for a snap that was built locally.
@@ -62,7 +62,7 @@ pub struct Snap {
 
 /// The kernel's asynchronous disk requests. dqlite cannot start if none are left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Aio {
+pub(crate) struct Aio {
     /// Reserved on the whole host.
     pub reserved: u64,
     /// The most that can be reserved.
@@ -72,7 +72,7 @@ pub struct Aio {
 impl Microk8s {
     /// The machine below `root`.
     #[must_use]
-    pub fn new(root: &Path) -> Microk8s {
+    pub(crate) fn new(root: &Path) -> Microk8s {
         Microk8s {
             root: root.to_owned(),
             backend: None,
@@ -81,7 +81,7 @@ impl Microk8s {
 
     /// The same with dqlite's data in `folder` below the root, whatever `args/k8s-dqlite` says.
     #[must_use]
-    pub fn with_backend(self, folder: &Path) -> Microk8s {
+    pub(crate) fn with_backend(self, folder: &Path) -> Microk8s {
         Microk8s {
             backend: Some(folder.to_owned()),
             ..self
@@ -101,7 +101,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// `absent` if not.
-    pub fn check_installed(&self) -> Result<(), Failure> {
+    pub(crate) fn check_installed(&self) -> Result<(), Failure> {
         let path = self.path(DATA);
         fs::metadata(&path)
             .map(drop)
@@ -110,7 +110,7 @@ impl Microk8s {
 
     /// Whether it is installed, even if it may not be read.
     #[must_use]
-    pub fn is_installed(&self) -> bool {
+    pub(crate) fn is_installed(&self) -> bool {
         !self
             .check_installed()
             .is_err_and(|failure| failure.is_absent())
@@ -118,7 +118,7 @@ impl Microk8s {
 
     /// dqlite's data folder. If `args/k8s-dqlite` cannot be read, it is the default one.
     #[must_use]
-    pub fn backend(&self) -> PathBuf {
+    pub(crate) fn backend(&self) -> PathBuf {
         if let Some(folder) = &self.backend {
             return self.root.join(folder.strip_prefix("/").unwrap_or(folder));
         }
@@ -131,7 +131,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of reading the file.
-    pub fn info(&self) -> Result<Info, Failure> {
+    pub(crate) fn info(&self) -> Result<Info, Failure> {
         read(&self.backend().join("info.yaml"), files::info)
     }
 
@@ -139,7 +139,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of reading the file.
-    pub fn cluster_yaml(&self) -> Result<ClusterYaml, Failure> {
+    pub(crate) fn cluster_yaml(&self) -> Result<ClusterYaml, Failure> {
         let path = self.backend().join("cluster.yaml");
         Ok(ClusterYaml {
             members: read(&path, files::cluster)?,
@@ -151,7 +151,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of listing their folder.
-    pub fn locks(&self) -> Result<BTreeSet<Lock>, Failure> {
+    pub(crate) fn locks(&self) -> Result<BTreeSet<Lock>, Failure> {
         let names = bounded::list(&self.data("var/lock"), MAX_LOCK_FILES).map_err(with_hint)?;
         Ok(names
             .iter()
@@ -163,7 +163,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of reading the file.
-    pub fn api_servers(&self) -> Result<Vec<String>, Failure> {
+    pub(crate) fn api_servers(&self) -> Result<Vec<String>, Failure> {
         read(&self.data("args/traefik/provider.yaml"), files::api_servers)
     }
 
@@ -171,7 +171,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of reading its arguments.
-    pub fn api_address(&self) -> Result<SocketAddr, Failure> {
+    pub(crate) fn api_address(&self) -> Result<SocketAddr, Failure> {
         read(&self.data("args/kube-apiserver"), |text| {
             Ok(kubernetes::api_address(text))
         })
@@ -179,7 +179,7 @@ impl Microk8s {
 
     /// The folder with the certificates and keys of Kubernetes.
     #[must_use]
-    pub fn certs(&self) -> PathBuf {
+    pub(crate) fn certs(&self) -> PathBuf {
         self.data("certs")
     }
 
@@ -188,7 +188,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of reading the file; `malformed` if it contains no certificate.
-    pub fn certificate(&self, file: &str) -> Result<Certificate, Failure> {
+    pub(crate) fn certificate(&self, file: &str) -> Result<Certificate, Failure> {
         let path = if file == "cluster.crt" {
             self.backend().join(file)
         } else {
@@ -204,7 +204,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of reading its `snap.yaml`.
-    pub fn snap(&self) -> Result<Snap, Failure> {
+    pub(crate) fn snap(&self) -> Result<Snap, Failure> {
         let snap = self.path(SNAP);
         let version = read(&snap.join("meta/snap.yaml"), files::snap_version)?;
         let revision = fs::read_link(&snap)
@@ -217,7 +217,7 @@ impl Microk8s {
     ///
     /// # Errors
     /// Those of reading the kernel's files.
-    pub fn aio(&self) -> Result<Aio, Failure> {
+    pub(crate) fn aio(&self) -> Result<Aio, Failure> {
         let number = |name: &str| read(&self.path(&format!("/proc/sys/fs/{name}")), files::number);
         Ok(Aio {
             reserved: number("aio-nr")?,
@@ -238,7 +238,7 @@ impl Microk8s {
 /// Whether an address belongs to this machine: a socket can be bound to it. Nothing is sent. `None`
 /// if binding fails for another reason.
 #[must_use]
-pub fn is_local(address: IpAddr) -> Option<bool> {
+pub(crate) fn is_local(address: IpAddr) -> Option<bool> {
     match UdpSocket::bind((address, 0)) {
         Ok(_) => Some(true),
         Err(error) if error.kind() == std::io::ErrorKind::AddrNotAvailable => Some(false),

@@ -13,16 +13,16 @@
 //!
 //! All of it blocks, so it runs on the threads of background polls.
 
-pub mod cluster_secret;
-pub mod dqlite;
-pub mod etcd;
-pub mod identity;
+pub(crate) mod cluster_secret;
+pub(crate) mod dqlite;
+pub(crate) mod etcd;
+pub(crate) mod identity;
 pub(crate) mod kubernetes;
-pub mod microk8s;
+pub(crate) mod microk8s;
 pub(crate) mod node_files;
-pub mod peer_exporters;
-pub mod raft;
-pub mod snapd;
+pub(crate) mod peer_exporters;
+pub(crate) mod raft;
+pub(crate) mod snapd;
 
 #[cfg(test)]
 #[path = "tests/fake_peer.rs"]
@@ -44,7 +44,7 @@ const STRICT_GROUP: &str = "snap_microk8s";
 /// seconds (`microk8s-resources/wrappers/apiservice-kicker`). With CIS hardening only root may read
 /// them.
 #[must_use]
-pub fn with_hint(failure: Failure) -> Failure {
+pub(crate) fn with_hint(failure: Failure) -> Failure {
     if failure.kind != FailureKind::Denied {
         return failure;
     }

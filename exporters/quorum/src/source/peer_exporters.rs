@@ -23,8 +23,10 @@ use tokio::time::timeout;
 use super::cluster_secret::ClusterSecret;
 use crate::config::Exporters;
 
-pub use discovery::{Discovery, PORTS};
-pub use report::{ApprovedStopReport, DiskReport, ExporterReport, LogSyncReport, PeerReport};
+pub(crate) use discovery::{Discovery, PORTS};
+pub(crate) use report::{
+    ApprovedStopReport, DiskReport, ExporterReport, LogSyncReport, PeerReport,
+};
 
 /// The HTTP path of the report.
 pub const PATH: &str = "/v1/quorum";
@@ -32,11 +34,11 @@ pub const PATH: &str = "/v1/quorum";
 /// `node` for `safe-to-stop`.
 pub const MEMBERS_PATH: &str = "/v1/quorum/members";
 /// The query parameter with which the exporter on a worker names its host.
-pub const WORKER: &str = "worker";
+pub(crate) const WORKER: &str = "worker";
 /// The query parameter that asks for fresh probes of the members before the report.
-pub const FRESH: &str = "anew";
+pub(crate) const FRESH: &str = "anew";
 /// The version of the report's format.
-pub const VERSION: u32 = 2;
+pub(crate) const VERSION: u32 = 2;
 /// The query parameter with the newest version that the client reads. Without it, 0.6.0 guesses.
 const ACCEPTS: &str = "version";
 /// Enough for a hundred peers with long names.
@@ -46,7 +48,7 @@ const MAX_EXPORTERS: usize = 100;
 
 /// Fetches the reports of the other exporters.
 #[derive(Debug)]
-pub struct PeerExporters {
+pub(crate) struct PeerExporters {
     timeout: Duration,
     config: Exporters,
     /// For the exporters that the configuration describes.
@@ -92,7 +94,7 @@ impl PeerExporters {
     /// # Errors
     /// A file of the configuration cannot be read, or the async runtime or the HTTP client cannot
     /// be created.
-    pub fn new(timeout: Duration, config: &Exporters) -> Result<PeerExporters, Failure> {
+    pub(crate) fn new(timeout: Duration, config: &Exporters) -> Result<PeerExporters, Failure> {
         let settings = Settings {
             deadline: 4 * timeout,
             body_limit: BODY_LIMIT,
@@ -125,14 +127,14 @@ impl PeerExporters {
     }
 
     /// Runs another future on the client's runtime. Blocks.
-    pub fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
+    pub(crate) fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
         self.runtime.block_on(future)
     }
 
     /// Fetches the reports of the exporters on these hosts and of those that the configuration
     /// names, all at the same time. With `fresh` each exporter probes all members and reads its
     /// disk before it reports. Blocks for at most the timeout.
-    pub fn fetch_all(
+    pub(crate) fn fetch_all(
         &mut self,
         hosts: &[String],
         secret: Option<Arc<ClusterSecret>>,
@@ -144,7 +146,7 @@ impl PeerExporters {
     }
 
     /// Tells them that this host is a worker. Blocks for at most the timeout.
-    pub fn name_worker(&mut self, hosts: &[String], name: &str) {
+    pub(crate) fn name_worker(&mut self, hosts: &[String], name: &str) {
         self.discovery.set_secret(None);
         self.ask_everywhere(
             hosts,
@@ -200,7 +202,7 @@ impl PeerExporters {
 }
 
 /// The URL of each exporter, and its report or why there is none.
-pub type Reports = Vec<(String, Result<ExporterReport, Failure>)>;
+pub(crate) type Reports = Vec<(String, Result<ExporterReport, Failure>)>;
 
 async fn fetch_urls(
     client: &Client,

@@ -34,14 +34,14 @@ const METADATA_ATTEMPTS: usize = 5;
 
 /// dqlite's data folder, and how far its segments have been read.
 #[derive(Debug)]
-pub struct DataFolder {
+pub(crate) struct DataFolder {
     path: PathBuf,
     walks: BTreeMap<FileId, Walk>,
 }
 
 /// The content of the folder.
 #[derive(Debug)]
-pub struct Store {
+pub(crate) struct Store {
     /// Term and vote; `None` if the node never wrote them.
     pub metadata: Result<Option<Metadata>, Failure>,
     /// The end of the log.
@@ -68,7 +68,7 @@ pub struct Store {
 
 /// The end of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LogEnd {
+pub(crate) struct LogEnd {
     /// Index of the last entry, 0 if there is none. It is written, but not necessarily committed.
     pub last_index: u64,
     /// The term of that entry, if known.
@@ -77,7 +77,7 @@ pub struct LogEnd {
 
 /// The space of a file system, in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Space {
+pub(crate) struct Space {
     /// Free for ordinary users.
     pub free: u64,
     /// Free for root, which includes the blocks that are reserved for it. MicroK8s runs dqlite as
@@ -90,7 +90,7 @@ pub struct Space {
 impl DataFolder {
     /// The folder at `path`; nothing is read yet.
     #[must_use]
-    pub fn new(path: &Path) -> DataFolder {
+    pub(crate) fn new(path: &Path) -> DataFolder {
         DataFolder {
             path: path.to_owned(),
             walks: BTreeMap::new(),
@@ -99,7 +99,7 @@ impl DataFolder {
 
     /// The path of the folder.
     #[must_use]
-    pub fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         &self.path
     }
 
@@ -108,7 +108,7 @@ impl DataFolder {
     /// # Errors
     /// `absent`, `denied`, `refused` if the folder cannot be listed; `oversized` if it has more
     /// than 20,000 files; `timeout` if it changed during each of fifty attempts.
-    pub fn read(&mut self) -> Result<Store, Failure> {
+    pub(crate) fn read(&mut self) -> Result<Store, Failure> {
         for _ in 0..ATTEMPTS {
             let names = file::list(&self.path).map_err(with_hint)?;
             if let Some(store) = self.try_read(&names)? {

@@ -26,7 +26,7 @@ const LIMIT: usize = 512 * 1024;
 /// # Errors
 /// `absent` without snapd or without that snap; `denied`, `refused` as snapd or the system says;
 /// `timeout`; `oversized`; `malformed` if the response is invalid.
-pub fn channel(root: &Path, timeout: Duration) -> Result<String, Failure> {
+pub(crate) fn channel(root: &Path, timeout: Duration) -> Result<String, Failure> {
     let socket = root.join(SOCKET);
     let response = request(&socket, timeout)?;
     snapd::channel(&response).map_err(|error| {

@@ -36,7 +36,7 @@ use crate::config::Config;
 pub(crate) use explain::explain;
 
 /// The source of the datasets. Its items are pools.
-pub const SOURCE: &str = "datasets";
+pub(crate) const SOURCE: &str = "datasets";
 
 /// What the role keeps for its datasets.
 #[derive(Default)]

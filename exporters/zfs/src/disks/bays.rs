@@ -59,7 +59,7 @@ impl Bays {
 
     /// The keys that fit none of these disks.
     #[must_use]
-    pub fn unused(&self, disks: &[&Identity]) -> Vec<&str> {
+    pub(crate) fn unused(&self, disks: &[&Identity]) -> Vec<&str> {
         self.0
             .keys()
             .map(String::as_str)

@@ -16,8 +16,9 @@ use gjallarhorn_zfs::parse::repair;
 
 use super::host::{BLOCKS, Drive, Host, UDEV, only};
 use super::survey::{Member, Presence};
-use super::{Bays, Disk, Identity, Names, Udev, command};
+use super::{Bays, Disk, Identity, Names, command};
 use crate::history::History;
+use crate::identity::Udev;
 
 /// The disks of the host are read at least this often.
 const MAX_AGE: Duration = Duration::from_secs(3600);

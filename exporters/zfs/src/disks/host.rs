@@ -20,7 +20,7 @@ const LAYERS_LIMIT: usize = 8;
 
 /// A disk that is connected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Drive {
+pub(crate) struct Drive {
     /// The kernel's name for it, such as `sda` or `nvme0n1`.
     pub device: String,
     /// What is known of it.
@@ -31,7 +31,7 @@ pub struct Drive {
 
 /// The block devices of a machine.
 #[derive(Clone, Debug, Default)]
-pub struct Host {
+pub(crate) struct Host {
     drives: BTreeMap<String, Drive>,
     blocks: BTreeMap<String, Block>,
 }
@@ -50,7 +50,7 @@ struct Block {
 impl Host {
     /// Reads all block devices. What cannot be read is unknown. Blocks.
     #[must_use]
-    pub fn read(root: &Root) -> Host {
+    pub(crate) fn read(root: &Root) -> Host {
         let mut host = Host::default();
         let has_enclosure = root
             .list("sys/class/enclosure")
@@ -97,13 +97,13 @@ impl Host {
     }
 
     /// All disks.
-    pub fn drives(&self) -> impl Iterator<Item = &Drive> {
+    pub(crate) fn drives(&self) -> impl Iterator<Item = &Drive> {
         self.drives.values()
     }
 
     /// The disk that the block device `name` is on; `None` if there are several.
     #[must_use]
-    pub fn drive(&self, name: &str) -> Option<&Drive> {
+    pub(crate) fn drive(&self, name: &str) -> Option<&Drive> {
         self.below(name, LAYERS_LIMIT)
     }
 

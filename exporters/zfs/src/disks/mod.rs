@@ -23,13 +23,13 @@ use gjallarhorn_metrics::SnapshotBuilder;
 use gjallarhorn_zfs::parse::model::VdevState;
 use gjallarhorn_zfs::parse::repair::Step;
 
-pub use crate::identity::{Identity, Layout, Medium, Udev, serial_of_page};
+pub(crate) use crate::identity::{Identity, Medium};
 pub(crate) use advice::{Advice, advise};
-pub use bays::Bays;
+pub(crate) use bays::Bays;
 pub(crate) use command::for_user;
 pub(crate) use finder::{Finder, record};
-pub use host::{Drive, Host};
-pub use names::Names;
+pub(crate) use host::Host;
+pub(crate) use names::Names;
 pub(crate) use survey::{Member, correct};
 
 use crate::families as f;
@@ -37,7 +37,7 @@ use crate::families as f;
 /// A device of a pool with its physical disk. Two partitions of one disk are two of these, with the
 /// same identity and name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The name of the pool.
     pub pool: String,
     /// The name of the device in the pool, as in the label `vdev` of all metrics.

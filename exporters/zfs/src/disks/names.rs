@@ -10,7 +10,7 @@ const SHORTEST: usize = 4;
 
 /// The names of the disks of one host.
 #[derive(Debug)]
-pub struct Names<'a> {
+pub(crate) struct Names<'a> {
     connected: Vec<&'a Identity>,
     remembered: Vec<&'a Identity>,
     bays: &'a Bays,
@@ -18,7 +18,7 @@ pub struct Names<'a> {
 
 impl<'a> Names<'a> {
     /// For a host with these disks. A disk may be given several times.
-    pub fn new(
+    pub(crate) fn new(
         connected: impl IntoIterator<Item = &'a Identity>,
         remembered: impl IntoIterator<Item = &'a Identity>,
         bays: &'a Bays,
@@ -33,7 +33,7 @@ impl<'a> Names<'a> {
     /// `bay 3, serial …K7PZ`, or without the bay; `None` if no number tells the disk from all
     /// others.
     #[must_use]
-    pub fn name(&self, disk: &Identity) -> Option<String> {
+    pub(crate) fn name(&self, disk: &Identity) -> Option<String> {
         let serial = self
             .ending(disk, |disk| disk.serial.as_deref().map(printed))
             .map(|serial| format!("serial {serial}"));
@@ -49,7 +49,7 @@ impl<'a> Names<'a> {
     /// The bay of a disk; `None` if another disk is in a bay of that name, which must not be
     /// pulled.
     #[must_use]
-    pub fn bay(&self, disk: &Identity) -> Option<String> {
+    pub(crate) fn bay(&self, disk: &Identity) -> Option<String> {
         let bay = self.bays.of(disk)?;
         let is_other = |other: &Identity| {
             !other.is_same(disk)

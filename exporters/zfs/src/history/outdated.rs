@@ -15,7 +15,7 @@ const NO_RESILVER_SECONDS: u64 = 300;
 
 /// A disk that was unavailable, or whose resilver had to wait, in an earlier report.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Outdated {
+pub(crate) struct Outdated {
     /// When the last scan at that time had started. A scan with another start is newer.
     scan: Option<u64>,
     /// When the disk was available again, in seconds since 1970.

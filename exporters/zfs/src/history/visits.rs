@@ -11,14 +11,14 @@ const WATCHED: u64 = 90 * 86_400;
 
 impl History {
     /// Notes which pools the configuration calls removable.
-    pub fn set_removable(&mut self, pools: &[String]) {
+    pub(crate) fn set_removable(&mut self, pools: &[String]) {
         self.pools
             .iter_mut()
             .for_each(|(name, past)| past.removable = pools.contains(name));
     }
 
     /// The pools that may be away at `now` (seconds since 1970) and are expected to come back.
-    pub fn away(&self, now: u64) -> impl Iterator<Item = (&str, &PoolHistory)> {
+    pub(crate) fn away(&self, now: u64) -> impl Iterator<Item = (&str, &PoolHistory)> {
         let is_watched = move |past: &PoolHistory| {
             let limit = if past.removable { WATCHED } else { WEEK };
             let away = past

@@ -14,8 +14,8 @@ use gjallarhorn_service::role::{Poll, Role};
 use gjallarhorn_service::setup::{Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
-pub use super::config::Config;
-pub use super::families::TABLE;
+use super::config::Config;
+use super::families::TABLE;
 use super::observe::{self, Parsed};
 use super::readings::{Disk, FILE, Readings};
 

@@ -6,24 +6,27 @@
 //!
 //! - [`timer`] is the command `gjallarhorn-exporter read-smart`. It runs smartctl for each disk
 //!   that is awake, and writes the file.
-//! - [`readings`] is that file: the last output of smartctl for each disk, and how its error counts
+//! - `readings` is that file: the last output of smartctl for each disk, and how its error counts
 //!   have changed.
 //! - [`parse`] reads the output of smartctl.
-//! - [`exporter`] is the role. It reads the file and makes the samples of [`families`]. It starts
+//! - `exporter` is the role. It reads the file and makes the samples of `families`. It starts
 //!   no process and stores nothing.
 
-pub mod config;
+pub(crate) mod config;
 mod explain;
-pub mod exporter;
-pub mod families;
+mod exporter;
+pub(crate) mod families;
 mod growth;
 mod observe;
 pub mod parse;
-pub mod readings;
+pub(crate) mod readings;
 mod setup;
 #[cfg(test)]
 mod tests;
 pub mod timer;
+
+pub use exporter::SmartExporter;
+pub use readings::Readings;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -34,7 +37,7 @@ use gjallarhorn_service::Timestamp;
 /// The temperatures in °C of the disks that were read lately, by serial number. Empty without the
 /// timer. Blocks.
 #[must_use]
-pub fn temperatures(root: &Path, now: Timestamp) -> BTreeMap<String, i16> {
+pub(crate) fn temperatures(root: &Path, now: Timestamp) -> BTreeMap<String, i16> {
     let now = now.unix.as_secs();
     let disks = readings::Readings::current(&Root::new(root), now)
         .map(|readings| readings.disks)

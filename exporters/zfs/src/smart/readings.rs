@@ -14,7 +14,7 @@ use super::parse::{self, Errors, Problem, Reading, Unread};
 use crate::disks::Medium;
 
 /// The file, below the root of the host.
-pub const FILE: &str = "var/lib/gjallarhorn-smart/disks.json";
+pub(crate) const FILE: &str = "var/lib/gjallarhorn-smart/disks.json";
 /// The layout of the file.
 pub(super) const VERSION: u32 = 1;
 /// After so many seconds the timer has missed three runs.
@@ -26,7 +26,7 @@ gjallarhorn_metrics::label_values! {
     /// What happened to a disk in the last run.
     #[derive(Default, Serialize, Deserialize)]
     #[serde(rename_all = "lowercase")]
-    pub enum State {
+    pub(crate) enum State {
         /// It was read.
         Read = "read",
         /// It is in standby.

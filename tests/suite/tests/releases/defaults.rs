@@ -146,11 +146,11 @@ fn the_defaults_that_no_schema_states_are_kept() -> Result<()> {
             let changed = match name.as_str() {
                 "router" => changed::<gjallarhorn_router::config::Config>(part),
                 "backup" => changed::<gjallarhorn_role_backup::Config>(part),
-                "house" => changed::<gjallarhorn_role_house::config::Config>(part),
-                "node" => changed::<gjallarhorn_role_node::config::Config>(part),
-                "pi" => changed::<gjallarhorn_role_pi::config::Config>(part),
-                "quorum" => changed::<gjallarhorn_role_quorum::config::Config>(part),
-                "zfs" => changed::<gjallarhorn_role_zfs::config::Config>(part),
+                "house" => changed::<gjallarhorn_role_house::Config>(part),
+                "node" => changed::<gjallarhorn_role_node::Config>(part),
+                "pi" => changed::<gjallarhorn_role_pi::Config>(part),
+                "quorum" => changed::<gjallarhorn_role_quorum::Config>(part),
+                "zfs" => changed::<gjallarhorn_role_zfs::Config>(part),
                 _ => anyhow::bail!("no configuration is called {name}"),
             }?;
             assert!(

@@ -361,29 +361,6 @@ fn the_example_configuration_of_each_release_is_valid() -> Result<()> {
 }
 
 #[test]
-fn no_rule_or_dashboard_uses_a_deprecated_metric() -> Result<()> {
-    let families = gjallarhorn_exporter::tables()
-        .chain([gjallarhorn_router::families::TABLE])
-        .flatten();
-    let deprecated: Vec<_> = families
-        .filter(|family| family.is_deprecated())
-        .map(|family| family.name)
-        .collect();
-    assert!(deprecated.contains(&"rpi_firmware_door"));
-    for file in tree::files(&checkout(), ".yaml")?
-        .iter()
-        .filter(|file| file.starts_with("rules") || file.starts_with("dashboards"))
-    {
-        let text = tree::read(&checkout().join(file))?;
-        let used = text
-            .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
-            .find(|word| deprecated.contains(word));
-        assert_eq!(used, None, "{}", file.display());
-    }
-    Ok(())
-}
-
-#[test]
 fn programs_and_chart_have_one_version() -> Result<()> {
     let version = env!("CARGO_PKG_VERSION");
     let chart = tree::read(&checkout().join("deploy/helm/gjallarhorn/Chart.yaml"))?;

@@ -33,7 +33,7 @@ const CMDLINE_LIMIT: usize = 16 * 1024;
 
 /// The result for one restorer.
 #[derive(Debug)]
-pub struct Finding {
+pub(crate) struct Finding {
     /// The restorer.
     pub by: Restorer,
     /// One cause for each device that it will turn on at the next boot; empty if it will turn on
@@ -71,7 +71,7 @@ const FINDERS: &[(Restorer, Find)] = &[
 
 /// Checks every restorer.
 #[must_use]
-pub fn find(root: &Root) -> Vec<Finding> {
+pub(crate) fn find(root: &Root) -> Vec<Finding> {
     let switches = root
         .text("proc/cmdline", CMDLINE_LIMIT)
         .map(|text| Switches::parse(&text))

@@ -6,7 +6,7 @@ use crate::parse::etcd::Alarm;
 
 /// What the members of etcd said in the last round of probes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct EtcdInput {
+pub(crate) struct EtcdInput {
     /// The log of each member that answered, by address.
     pub logs: BTreeMap<String, Log>,
     /// The alarms, each with the address of its member if etcd names one.
@@ -15,7 +15,7 @@ pub struct EtcdInput {
 
 /// The log of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Log {
+pub(crate) struct Log {
     /// The index of the last committed entry.
     pub index: u64,
     /// It has not reached the index that the longest log already had ten seconds before.

@@ -7,7 +7,7 @@ use crate::parse::kubernetes::{Node, Version};
 
 /// What is known of Kubernetes at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Kubernetes {
+pub(crate) struct Kubernetes {
     /// The time, in seconds since 1970 UTC.
     pub now: u64,
     /// The name of this host.
@@ -25,7 +25,7 @@ pub struct Kubernetes {
 
 /// The state of an API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ApiState {
+pub(crate) enum ApiState {
     /// It is ready.
     Ready,
     /// It is ready, but was down within the last minute.

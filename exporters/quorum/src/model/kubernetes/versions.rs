@@ -13,7 +13,7 @@ const KUBELET_SKEW: u16 = 3;
 /// Whether Kubernetes supports the version of a machine beside the control plane; `None` if a
 /// version is unknown. Of two API servers that are too far apart, the older one is not supported.
 #[must_use]
-pub fn is_supported(machine: &Machine, all: &[Machine]) -> Option<bool> {
+pub(crate) fn is_supported(machine: &Machine, all: &[Machine]) -> Option<bool> {
     let control_plane = all.iter().filter(|one| one.duty == Duty::ControlPlane);
     let minors = control_plane.filter_map(|one| Some(one.version()?.minor));
     let own = machine.version()?.minor;
@@ -30,7 +30,7 @@ pub fn is_supported(machine: &Machine, all: &[Machine]) -> Option<bool> {
 /// it the oldest first, then those that the quorum needs least. While an upgrade is unfinished,
 /// only those that it has not reached.
 #[must_use]
-pub fn upgrade_order(cluster: &ClusterStatus) -> Vec<&Machine> {
+pub(crate) fn upgrade_order(cluster: &ClusterStatus) -> Vec<&Machine> {
     let minor = |machine: &Machine| machine.version().map(|version| version.minor);
     let takes_part = |machine: &&Machine| matches!(machine.duty, Duty::ControlPlane | Duty::Worker);
     let mut order: Vec<&Machine> = cluster.machines.iter().filter(takes_part).collect();

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
 
+use super::super::cluster_view::ClusterView;
 use super::super::history::History;
 use super::*;
 

@@ -85,7 +85,7 @@ pub struct Snapshot {
 
 /// The kind of a file, by its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Name {
+pub(crate) enum Name {
     /// `metadata1` or `metadata2`.
     Metadata,
     /// A closed segment of the log.
@@ -110,7 +110,7 @@ pub enum Name {
 /// The kind of a file. Only names that dqlite itself writes are recognised, so numbers must have
 /// all their digits.
 #[must_use]
-pub fn name(name: &str) -> Name {
+pub(crate) fn name(name: &str) -> Name {
     if matches!(name, "metadata1" | "metadata2") {
         return Name::Metadata;
     }

@@ -110,13 +110,13 @@ const MAX_ADDRESSES: usize = 4;
 
 /// A function that resolves `host:port`. It may block.
 #[derive(Clone)]
-pub struct Resolver(Arc<Resolve>);
+pub(crate) struct Resolver(Arc<Resolve>);
 
 type Resolve = dyn Fn(&str) -> io::Result<Vec<SocketAddr>> + Send + Sync;
 
 impl Resolver {
     /// Another resolver than the system's.
-    pub fn new(
+    pub(crate) fn new(
         resolve: impl Fn(&str) -> io::Result<Vec<SocketAddr>> + Send + Sync + 'static,
     ) -> Resolver {
         Resolver(Arc::new(resolve))

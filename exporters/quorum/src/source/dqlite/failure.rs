@@ -5,12 +5,12 @@ use std::io;
 
 use rustls::{AlertDescription, CertificateError};
 
-pub use crate::labels::PeerFailure;
+pub(crate) use crate::labels::PeerFailure;
 use crate::parse::wire::Request;
 
 /// The steps of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub(crate) enum Step {
     /// Resolving the host name.
     Resolve,
     /// Connecting.
@@ -24,7 +24,7 @@ pub enum Step {
 impl Step {
     /// The step as text, to follow "failed to".
     #[must_use]
-    pub fn action(self) -> &'static str {
+    pub(crate) fn action(self) -> &'static str {
         match self {
             Step::Resolve => "resolve its name",
             Step::Connect => "connect",
@@ -38,7 +38,7 @@ impl Step {
 
 /// A failed probe. Its text contains no secret, only what the system or the peer said.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ProbeError {
+pub(crate) struct ProbeError {
     /// The kind, for the metric.
     pub kind: PeerFailure,
     /// The step that failed.

@@ -30,13 +30,13 @@ use crate::source::with_hint;
 const LIMIT_BYTES: usize = 64 * 1024;
 /// What a credential contains if systemd did not find its file. Without such a default the service
 /// would not start.
-pub const NO_CREDENTIAL: &str = "none";
+pub(crate) const NO_CREDENTIAL: &str = "none";
 /// Where k3s and kubeadm let etcd listen. k3s uses the second in a cluster with only IPv6.
 const LOOPBACK: &str = "https://127.0.0.1:2379,https://[::1]:2379";
 
 /// A distribution of Kubernetes that runs etcd.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Distribution {
+pub(crate) struct Distribution {
     /// Its name, which is also the default name of the cluster.
     pub name: &'static str,
     /// What exists only on a host with a member. k3s has the certificates with SQLite too.
@@ -73,14 +73,14 @@ const DISTRIBUTIONS: [Distribution; 2] = [
 impl Distribution {
     /// The one that has a member on the machine below `root`, as far as this user can see.
     #[must_use]
-    pub fn installed(root: &Path) -> Option<&'static Distribution> {
+    pub(crate) fn installed(root: &Path) -> Option<&'static Distribution> {
         DISTRIBUTIONS
             .iter()
             .find(|one| below(root, one.marker).exists())
     }
 
     /// Each file that the exporter reads, after its name as a credential.
-    pub fn credentials(&self) -> impl Iterator<Item = (String, &'static str)> {
+    pub(crate) fn credentials(&self) -> impl Iterator<Item = (String, &'static str)> {
         self.files.iter().map(|path| {
             (
                 format!("{}-{}", self.name, path.rsplit('/').next().unwrap_or(path)),
@@ -131,7 +131,7 @@ const RESTART: &str = "the service has copies of the certificates from its start
 
 /// The endpoints and the content of the files.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Settings {
+pub(crate) struct Settings {
     /// The distribution; `etcd` if the configuration says where it is.
     pub name: &'static str,
     pub(super) endpoints: Vec<Endpoint>,
@@ -154,7 +154,7 @@ impl Settings {
     /// # Errors
     /// `absent` if there is no etcd; `denied` with the command that grants access; those of reading
     /// a file.
-    pub fn find(
+    pub(crate) fn find(
         config: Option<&Etcd>,
         root: &Path,
         environment: Environment<'_>,
@@ -216,7 +216,7 @@ impl Settings {
 
     /// The certificates that can be decoded, by their label.
     #[must_use]
-    pub fn certificates(&self) -> Vec<(&'static str, Certificate)> {
+    pub(crate) fn certificates(&self) -> Vec<(&'static str, Certificate)> {
         let files = [
             (AUTHORITY, self.authority.as_ref()),
             (CLIENT, self.client.as_ref().map(|(pem, _)| pem)),
@@ -229,13 +229,13 @@ impl Settings {
 }
 
 /// The label `file` of etcd's authority.
-pub const AUTHORITY: &str = "etcd-ca.crt";
+pub(crate) const AUTHORITY: &str = "etcd-ca.crt";
 /// The label `file` of the client certificate.
-pub const CLIENT: &str = "etcd-client.crt";
+pub(crate) const CLIENT: &str = "etcd-client.crt";
 
 /// What a connection needs.
 #[derive(Debug)]
-pub struct Access {
+pub(crate) struct Access {
     /// What it was made from.
     pub settings: Settings,
     /// Trusts only etcd's authority; `None` without one.
@@ -247,7 +247,7 @@ impl Access {
     ///
     /// # Errors
     /// `malformed`, with the one that is invalid.
-    pub fn new(settings: Settings) -> Result<Access, Failure> {
+    pub(crate) fn new(settings: Settings) -> Result<Access, Failure> {
         let tls = settings
             .authority
             .as_ref()

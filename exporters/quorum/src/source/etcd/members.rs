@@ -27,7 +27,7 @@ pub struct EtcdMember {
 impl EtcdMember {
     /// The member for the model.
     #[must_use]
-    pub fn to_member(&self) -> Member {
+    pub(crate) fn to_member(&self) -> Member {
         let role = if self.is_learner {
             Role::Standby
         } else {

@@ -20,7 +20,7 @@ use super::{
 use crate::source::cluster_secret::ClusterSecret;
 
 /// The ports of the program with all its roles, and of this role alone.
-pub const PORTS: [u16; 2] = [19134, crate::config::PORT];
+pub(crate) const PORTS: [u16; 2] = [19134, crate::config::PORT];
 /// A port that does not answer is left out of this many rounds while another port of its host does:
 /// a firewall may make each attempt last the whole timeout.
 const PAUSE_ROUNDS: u8 = 20;
@@ -35,7 +35,7 @@ struct Port {
 
 /// Asks the exporters that no configuration describes.
 #[derive(Debug)]
-pub struct Discovery {
+pub(crate) struct Discovery {
     client: Client,
     secret: Option<Arc<ClusterSecret>>,
     ports: BTreeMap<(String, u16), Port>,
@@ -46,7 +46,7 @@ impl Discovery {
     ///
     /// # Errors
     /// The HTTP client cannot be created.
-    pub fn new(deadline: Duration) -> Result<Discovery, Failure> {
+    pub(crate) fn new(deadline: Duration) -> Result<Discovery, Failure> {
         let settings = Settings {
             deadline,
             body_limit: BODY_LIMIT,
@@ -63,7 +63,7 @@ impl Discovery {
     }
 
     /// Sets the secret. With a new one nothing is known of who else has it.
-    pub fn set_secret(&mut self, secret: Option<Arc<ClusterSecret>>) {
+    pub(crate) fn set_secret(&mut self, secret: Option<Arc<ClusterSecret>>) {
         if self.secret.as_ref().map(Arc::as_ptr) != secret.as_ref().map(Arc::as_ptr) {
             self.ports.clear();
         }
@@ -72,7 +72,7 @@ impl Discovery {
 
     /// Asks these ports of all hosts at the same time, for at most `timeout`. Returns the URL and
     /// report of each exporter, and the failures of the hosts on which none answers.
-    pub async fn fetch_all(
+    pub(crate) async fn fetch_all(
         &mut self,
         (hosts, ports): (&[String], &[u16]),
         query: &str,
@@ -136,7 +136,7 @@ impl Discovery {
 
     /// The response of the exporter at a host and port to a query that is signed with the secret;
     /// `None` if it gives none.
-    pub async fn ask(&self, host: &str, port: u16, query: &str) -> Option<Vec<u8>> {
+    pub(crate) async fn ask(&self, host: &str, port: u16, query: &str) -> Option<Vec<u8>> {
         self.attempt((host.to_owned(), port))
             .as_member(query)
             .await

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// What one exporter reports to the others. It has ages instead of times, because clocks differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ExporterReport {
+pub(crate) struct ExporterReport {
     /// [`super::VERSION`]. A report with another one is not used.
     pub version: u32,
     /// The name of its cluster.
@@ -37,7 +37,7 @@ pub struct ExporterReport {
 
 /// An approved stop.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ApprovedStopReport {
+pub(crate) struct ApprovedStopReport {
     /// The member's address.
     pub address: String,
     /// The time since the approval.
@@ -46,7 +46,7 @@ pub struct ApprovedStopReport {
 
 /// The disk of a dqlite member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DiskReport {
+pub(crate) struct DiskReport {
     /// The time since it was read.
     pub age_milliseconds: u64,
     /// Index of the last log entry.
@@ -72,7 +72,7 @@ pub struct DiskReport {
 
 /// A comparison in which a log ended at the same index as the leader's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LogSyncReport {
+pub(crate) struct LogSyncReport {
     /// The leader's member id.
     pub leader: u64,
     /// The time since the comparison.
@@ -81,7 +81,7 @@ pub struct LogSyncReport {
 
 /// Whether a member answered this exporter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PeerReport {
+pub(crate) struct PeerReport {
     /// Its address.
     pub address: String,
     /// Whether it answered the last probe.

@@ -37,7 +37,7 @@ const GONE_LIMIT: usize = 32;
 
 /// Whether the host below `root` has a disk that smartctl could read. Blocks.
 #[must_use]
-pub fn has_disks(root: &Path) -> bool {
+pub(crate) fn has_disks(root: &Path) -> bool {
     let root = Root::new(root);
     let blocks = root.list("sys/class/block").unwrap_or_default();
     blocks
