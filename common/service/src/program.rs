@@ -97,7 +97,7 @@ impl Program {
     ) -> Result<Option<T>, Failure> {
         let reload = self.reload.map(reload_worker).transpose()?;
         let mut site = self.site;
-        site.reload = reload.clone().or(site.reload);
+        site.reload = reload.clone();
         for address in self.listeners.addresses() {
             tracing::info!(%address, version = site.about.version, "listening");
         }

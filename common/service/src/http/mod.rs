@@ -24,7 +24,8 @@ pub use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
 pub use listen::Listeners;
 pub use request::{Answer, Head, Request};
 pub(crate) use server::Server;
-pub use site::{About, Readiness, Reload, Reply, Route, Scrape, Site, page};
+pub(crate) use site::Reload;
+pub use site::{About, Readiness, Reply, Route, Scrape, Site, page};
 pub use timeouts::Limits;
 pub use web_config::WebConfig;
 

@@ -22,7 +22,7 @@ pub type Readiness = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 
 /// Reads the configuration again and applies it. Returns one line about the result. Called for POST
 /// `/-/reload`.
-pub type Reload =
+pub(crate) type Reload =
     Arc<dyn Fn() -> Pin<Box<dyn Future<Output = Result<String, String>> + Send>> + Send + Sync>;
 
 type Handler = Arc<dyn Fn(Request) -> Reply + Send + Sync>;
@@ -93,14 +93,6 @@ impl Site {
     #[must_use]
     pub fn ready(mut self, readiness: Readiness) -> Site {
         self.readiness = Some(readiness);
-        self
-    }
-
-    /// Serves POST `/-/reload`: 200 with the line, or 500 with the reason.
-    /// [`crate::program::Program::reload`] sets this.
-    #[must_use]
-    pub fn reload(mut self, reload: Reload) -> Site {
-        self.reload = Some(reload);
         self
     }
 

@@ -31,17 +31,6 @@ pub struct Edit {
     pub about: String,
 }
 
-/// The text with a new section at its end.
-#[must_use]
-pub fn appended(text: &str, section: &str) -> String {
-    let gap = if text.is_empty() || text.ends_with('\n') {
-        ""
-    } else {
-        "\n"
-    };
-    format!("{text}{gap}{BEGIN}\n{section}{END}\n")
-}
-
 /// The text without the marked lines, and those lines. `None` if an end is missing: the block would
 /// then reach into what somebody else wrote.
 #[must_use]
@@ -61,10 +50,9 @@ mod tests {
 
     #[test]
     fn only_whole_additions_are_removed() {
-        let edited = appended(
-            &appended("zfs: {}", "backup: {}\n"),
-            "house:\n  network: {}\n",
-        );
+        let added = |section| format!("{BEGIN}\n{section}\n{END}\n");
+        let edited =
+            "zfs: {}\n".to_owned() + &added("backup: {}") + &added("house:\n  network: {}");
         let (rest, removed) = without_additions(&edited).unwrap();
         assert_eq!(rest, "zfs: {}\n");
         assert!(

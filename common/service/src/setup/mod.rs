@@ -8,7 +8,7 @@ mod step;
 use std::io::{self, BufRead, Write};
 use std::path::Path;
 
-pub use config_file::{BEGIN, ConfigFile, END, Edit, appended, without_additions};
+pub use config_file::{BEGIN, ConfigFile, END, Edit, without_additions};
 pub use groups::Groups;
 pub use step::Step;
 

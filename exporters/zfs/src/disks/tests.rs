@@ -7,8 +7,7 @@ use proptest::prelude::*;
 
 use super::*;
 use crate::config::Config;
-use crate::identity::bay_of_link;
-use crate::identity::{Udev, serial_of_page};
+use crate::identity::{Udev, bay_of_link, serial_of_page};
 
 fn disk(serial: &str, slot: &str) -> Identity {
     Identity {

@@ -318,14 +318,8 @@ impl<'a> Words<'a> {
 
     /// Number of complete words.
     #[must_use]
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.bytes.len() / 8
-    }
-
-    /// True if there is no complete word.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
     }
 
     /// The word at this index; `None` if the array is shorter.

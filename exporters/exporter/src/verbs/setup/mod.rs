@@ -234,13 +234,13 @@ fn commands(steps: &[Step]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use gjallarhorn_service::setup::appended;
+    use gjallarhorn_service::setup::{BEGIN, END};
 
     use super::*;
 
     #[test]
     fn what_would_break_the_rest_is_not_removed() {
-        let edited = appended("", "backup:\n  targets:\n    photos: {runs: {}}\n");
+        let edited = format!("{BEGIN}\nbackup:\n  targets:\n    photos: {{runs: {{}}}}\n{END}\n");
         assert_eq!(
             valid_without_additions(&edited),
             Some((String::new(), edited.clone()))
