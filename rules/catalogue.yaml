@@ -1205,10 +1205,10 @@ alerts:
                 and (gjallarhorn:term:counted < 1.1 * <<gibibytes>> * 2^30 or gjallarhorn:term:free_part < 1.1 * <<percent_free>> / 100)
               )
             )
-            and on (job, instance, device) (gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and <<fired>>))
+            and on (job, instance, device) (gjallarhorn:held{alertname="HostDiskFilling"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling"} and <<fired>>))
           )
           * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
+            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
             or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
             or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
             or gjallarhorn:term:mounts
@@ -1216,9 +1216,9 @@ alerts:
           "alert_id", "/", "job", "instance", "device"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
+        or gjallarhorn:current{alertname="HostDiskFilling"}
         and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
-        or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
+        or gjallarhorn:current{alertname="HostDiskFilling"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
       annotations:
         condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - <<percent>> and (host_filesystem_avail_bytes < <<gibibytes>> * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < <<percent_free>>)
   HostDiskFull:
@@ -1319,7 +1319,7 @@ alerts:
           # The fault.
           (100 * min by (job, instance, device) (gjallarhorn:term:inodes) < <<percent>>)
           * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
+            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow"}
             or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
             or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
             or gjallarhorn:term:mounts or 0 * node_filesystem_files
@@ -1327,9 +1327,9 @@ alerts:
           "alert_id", "/", "job", "instance", "device"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
+        or gjallarhorn:current{alertname="HostInodesLow"}
         and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:inodes)
-        or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
+        or gjallarhorn:current{alertname="HostInodesLow"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
       annotations:
         condition: 100 * host_filesystem_files_free / host_filesystem_files < <<percent>>
   HostLinkSlow:
@@ -2863,13 +2863,7 @@ alerts:
           )
           and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
           unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
-          and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1))
-          # What keeps it firing.
-          or on (job, instance, role, source) (
-            0 * max by (job, instance, role, source) (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
-            and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)
-          )
-          and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceStale"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceStale"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceStale"} and <<fired>>)),
+          and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)),
           "alert_id", "/", "job", "instance", "role", "source"
         )
         # The data that shows health.
@@ -3144,7 +3138,6 @@ alerts:
             "node", "$1", "instance", "([^:]+).*"
           )
           unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-          unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
           # The log of a member that is down falls behind too.
           unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
           # What keeps it firing.

@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-backup
 
@@ -44,12 +44,7 @@ groups:
       alert_group: gjallarhorn-backup
 
   - record: gjallarhorn:term:left_out
-    expr: |-
-      (
-        backup_left_out_targets > 0
-        or backup_left_out_items{what!="details"}
-        or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-      )
+    expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"})
 
   - record: gjallarhorn:term:read
     expr: |-
@@ -233,7 +228,7 @@ groups:
         "alert_id", "/", "job", "instance", "target", "item"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}
+      or gjallarhorn:current{alertname="BackupVerifyFailed"}
       and on (job, instance, target, item) (backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -249,7 +244,7 @@ groups:
         "alert_id", "/", "job", "instance", "target"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"}
+      or gjallarhorn:current{alertname="BackupDamaged"}
       and on (job, instance, target) (
         backup_damaged
         or backup_unreadable_snapshots unless on (job, instance, target) backup_read_back_state
@@ -535,8 +530,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -752,7 +745,7 @@ groups:
 
   # BackupVerifyFailed, from rules/source/essential/backup.yaml
   - alert: BackupVerifyFailed
-    expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}
+    expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed"}
     labels:
       alert_group: ''
       alert_id: ''
@@ -761,14 +754,14 @@ groups:
       action: Read the log of the verification. Make a new backup on another disk before you repair anything.
       condition: backup_verify_failed_timestamp_seconds > 0
       description: The stored data is damaged, or the verification itself did not work.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: failed verification alert cleared'
       runbook_url: /runbooks/BackupVerifyFailed
       summary: '{{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job'
 
   # BackupDamaged, from rules/source/essential/backup.yaml
   - alert: BackupDamaged
-    expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="BackupDamaged"} and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -780,7 +773,7 @@ groups:
         {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
       condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
       description: Where some files are damaged, others may be. New backups can depend on them too.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: damaged repository alert cleared'
       runbook_url: /runbooks/BackupDamaged
       subjects: '{{ range $i, $claim := query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }}{{ if $i }} {{ end }}{{ .Labels.part }}{{ end }}'
@@ -959,7 +952,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-coverage"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-coverage"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-backup-coverage
 
@@ -1189,8 +1182,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open

@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-hosts"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-hosts"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-hosts
 
@@ -147,10 +147,10 @@ groups:
               and (gjallarhorn:term:counted < 1.1 * 20 * 2^30 or gjallarhorn:term:free_part < 1.1 * 5 / 100)
             )
           )
-          and on (job, instance, device) gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} >= 3600
+          and on (job, instance, device) gjallarhorn:held{alertname="HostDiskFilling"} >= 3600
         )
         * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
+          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
           or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
           or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
           or gjallarhorn:term:mounts
@@ -158,9 +158,9 @@ groups:
         "alert_id", "/", "job", "instance", "device"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}
+      or gjallarhorn:current{alertname="HostDiskFilling"}
       and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
-      or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
+      or gjallarhorn:current{alertname="HostDiskFilling"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostDiskFilling
@@ -173,7 +173,7 @@ groups:
         # The fault.
         (100 * min by (job, instance, device) (gjallarhorn:term:inodes) < 5)
         * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
-          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
+          1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow"}
           or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
           or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
           or gjallarhorn:term:mounts or 0 * node_filesystem_files
@@ -181,9 +181,9 @@ groups:
         "alert_id", "/", "job", "instance", "device"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}
+      or gjallarhorn:current{alertname="HostInodesLow"}
       and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:inodes)
-      or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
+      or gjallarhorn:current{alertname="HostInodesLow"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostInodesLow
@@ -335,8 +335,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -430,25 +428,25 @@ groups:
 
   # HostDiskFilling, from rules/source/essential/hosts.yaml
   - alert: HostDiskFilling
-    expr: gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
         {{- if match "^/boot" $labels.alert_subject }} Delete no kernel by hand: the runbook has the steps.{{ end }}
       condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 5)
       description: Programs fail when they write to a full disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, disk space alert cleared
       runbook_url: /runbooks/HostDiskFilling
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
         {{- else }}{{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
         {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
@@ -456,24 +454,24 @@ groups:
 
   # HostInodesLow, from rules/source/essential/hosts.yaml
   - alert: HostInodesLow
-    expr: gjallarhorn:alert:value{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.alert_subject "/" | printf "%q" }} | sort -n | tail -20`.
       condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, too many files alert cleared
       runbook_url: /runbooks/HostInodesLow
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} has too many files ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
 
   # HostDiskMissing, from rules/source/essential/hosts.yaml

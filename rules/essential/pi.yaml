@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-pi
 
@@ -81,10 +81,10 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"}
+      or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}
       and on (job, instance) (
-        rpi_reset_cause{cause="under_voltage"} and on (job, instance) gjallarhorn:last{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"} == 2
-        or rpi_throttle_occurred_since_boot{condition="under_voltage"} unless on (job, instance) gjallarhorn:last{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"} == 2
+        rpi_reset_cause{cause="under_voltage"} and on (job, instance) gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"} == 2
+        or rpi_throttle_occurred_since_boot{condition="under_voltage"} unless on (job, instance) gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"} == 2
       )
     labels:
       alert_group: gjallarhorn-pi
@@ -227,8 +227,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -317,7 +315,7 @@ groups:
 
   # PiUnderVoltageSinceBoot, from rules/source/essential/pi.yaml
   - alert: PiUnderVoltageSinceBoot
-    expr: gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -326,7 +324,7 @@ groups:
       action: Check the cable first, then the power supply, then USB disks.
       condition: rpi_reset_cause{cause="under_voltage"} == 1 or rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1
       description: The board has recorded that its voltage was too low. The exporter itself has seen no drop.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: voltage drop at boot alert cleared'
       runbook_url: /runbooks/PiUnderVoltageSinceBoot
       summary: |-

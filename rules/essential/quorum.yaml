@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-quorum
 
@@ -69,7 +69,6 @@ groups:
         "node", "$1", "instance", "([^:]+).*"
       )
       unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-      unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
 
   # SeparateCluster, from rules/source/essential/quorum.yaml
   - record: gjallarhorn:check
@@ -337,7 +336,6 @@ groups:
           "node", "$1", "instance", "([^:]+).*"
         )
         unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-        unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
         # The log of a member that is down falls behind too.
         unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
         # What keeps it firing.
@@ -494,8 +492,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open

@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-watching
 
@@ -255,13 +255,7 @@ groups:
         )
         and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
         unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
-        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1))
-        # What keeps it firing.
-        or on (job, instance, role, source) (
-          0 * max by (job, instance, role, source) (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
-          and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)
-        )
-        and on (job, instance, role, source) gjallarhorn:held{alertname="SourceStale"} >= 300,
+        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)),
         "alert_id", "/", "job", "instance", "role", "source"
       )
       # The data that shows health.
@@ -451,8 +445,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -804,7 +796,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-router"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-router"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-router
 
@@ -1015,8 +1007,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open

@@ -259,11 +259,7 @@ groups:
         backup_last_success_timestamp_seconds
         and on (job, instance, target) (
           label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
+          unless on (job, instance) (backup_left_out_targets > 0 or backup_left_out_items{what!="details"})
         )
         unless on (job, instance, target, item) backup_deadline_timestamp_seconds
       )

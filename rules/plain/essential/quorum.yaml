@@ -316,7 +316,6 @@ groups:
         "node", "$1", "instance", "([^:]+).*"
       )
       unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-      unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
       # The log of a member that is down falls behind too.
       unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
     for: 10m
@@ -348,7 +347,6 @@ groups:
             "node", "$1", "instance", "([^:]+).*"
           )
           unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-          unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
         )
         unless on (job, instance) (
           ALERTS{alertname="SeparateCluster"}

@@ -248,8 +248,7 @@ spec:
     -
       name: gjallarhorn-watching
       rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
@@ -384,14 +383,14 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100 and(gjallarhorn:term:counted<20*2^30 or gjallarhorn:term:free_part<5/100))or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100)and(gjallarhorn:term:counted<1.1*20*2^30 or gjallarhorn:term:free_part<1.1*5/100)))and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100 and(gjallarhorn:term:counted<20*2^30 or gjallarhorn:term:free_part<5/100))or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100)and(gjallarhorn:term:counted<1.1*20*2^30 or gjallarhorn:term:free_part<1.1*5/100)))and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFilling
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
+          label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostInodesLow
@@ -610,7 +609,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join((2*label_replace(max without(cause)(rpi_reset_cause{cause="under_voltage"}==1),"condition","under_voltage","","")or rpi_throttle_occurred_since_boot{condition="under_voltage"}==1)unless rpi_throttle_events_total{condition="under_voltage"}>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"}and on(job,instance)(rpi_reset_cause{cause="under_voltage"}and on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"}==2 or rpi_throttle_occurred_since_boot{condition="under_voltage"}unless on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"}==2)
+          label_join((2*label_replace(max without(cause)(rpi_reset_cause{cause="under_voltage"}==1),"condition","under_voltage","","")or rpi_throttle_occurred_since_boot{condition="under_voltage"}==1)unless rpi_throttle_events_total{condition="under_voltage"}>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_reset_cause{cause="under_voltage"}and on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2 or rpi_throttle_occurred_since_boot{condition="under_voltage"}unless on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiUnderVoltageSinceBoot
@@ -665,7 +664,7 @@ spec:
           quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
         record: gjallarhorn:term:index_now
       - expr: |
-          label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
+          label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1
         record: gjallarhorn:term:growth_of_logs
       - expr: |
           label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
@@ -731,7 +730,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
+          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterLagging
@@ -802,7 +801,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)(gjallarhorn_source_up{role="smart",source="disks"}or(gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_state{source="gencmd",state="denied"}==1))or on(job,instance,role,source)(0*max by(job,instance,role,source)(gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_state{source="gencmd",state="denied"}==1))and on(job,instance,role,source)gjallarhorn:held{alertname="SourceStale"}>=300,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)(gjallarhorn_source_up{role="smart",source="disks"}or(gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_state{source="gencmd",state="denied"}==1)),"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceStale
@@ -910,7 +909,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
@@ -1171,23 +1170,23 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
           condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100
             - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes
             / host_filesystem_size_bytes < 5)
           description: Programs fail when they write to a full disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
           runbook_url: /runbooks/HostDiskFilling
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
         expr: |
-          gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=3600
+          gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1196,22 +1195,22 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
           condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
           description: Nothing can create a file when the inodes are used up, although `df
             -h` still shows free space.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
           runbook_url: /runbooks/HostInodesLow
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
         expr: |
-          gjallarhorn:alert:value{alertname="HostInodesLow",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=1800
+          gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""
@@ -1767,7 +1766,7 @@ spec:
             == 1
           description: The board has recorded that its voltage was too low. The exporter
             itself has seen no drop.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: voltage drop at boot alert cleared'
@@ -1776,7 +1775,7 @@ spec:
             drop or a pulled plug. Check cable and power supply{{else}}voltage dropped at
             least once since boot, before the exporter started. Check the cable{{end}}'
         expr: |
-          gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=300
+          gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -2595,8 +2594,7 @@ spec:
     -
       name: gjallarhorn-zfs
       rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])>=0
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
@@ -2612,8 +2610,7 @@ spec:
           0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
-      - expr: |
-          (backup_left_out_targets>0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}>0 unless on(job,instance)backup_left_out_targets)
+      - expr: (backup_left_out_targets>0 or backup_left_out_items{what!="details"})
         record: gjallarhorn:term:left_out
       - expr: |
           (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance)gjallarhorn:term:left_out)
@@ -2667,14 +2664,14 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
+          label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyFailed"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupVerifyFailed
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
+          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupDamaged"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupDamaged
@@ -3086,7 +3083,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow|PiUnderVoltageSinceBoot",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
@@ -3254,14 +3251,14 @@ spec:
             you repair anything.
           condition: backup_verify_failed_timestamp_seconds > 0
           description: The stored data is damaged, or the verification itself did not work.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: failed verification alert cleared'
           runbook_url: /runbooks/BackupVerifyFailed
           summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable.
             Read the log of its job'
-        expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group!~".*(optional|house-hosts)"}
+        expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed"}
         labels:
           alert_group: ""
           alert_id: ""
@@ -3274,7 +3271,7 @@ spec:
           condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
           description: Where some files are damaged, others may be. New backups can depend
             on them too.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: damaged repository alert cleared'
@@ -3285,7 +3282,7 @@ spec:
             {{$labels.target}}: {{with
             query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}}backup of {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
         expr: |
-          gjallarhorn:alert:value{alertname="BackupDamaged",alert_group!~".*(optional|house-hosts)"}and gjallarhorn:alert:lasted>=1800
+          gjallarhorn:alert:value{alertname="BackupDamaged"}and gjallarhorn:alert:lasted>=1800
         labels:
           alert_group: ""
           alert_id: ""
