@@ -102,7 +102,7 @@ pub fn api_servers(text: &str) -> Result<Vec<String>, Malformed> {
     Ok(addresses.take(MAX_MEMBERS).map(str::to_owned).collect())
 }
 
-/// Reads a file that contains one number, as `failure-domain` does.
+/// Reads a file that contains one number, as `memory.current` does.
 ///
 /// # Errors
 /// [`Malformed::NotANumber`].

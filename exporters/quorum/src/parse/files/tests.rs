@@ -56,7 +56,7 @@ fn the_member_list_is_read_and_an_unknown_role_is_an_error() {
 }
 
 #[test]
-fn a_failure_domain_is_one_number() {
+fn a_file_with_one_number_is_read() {
     assert_eq!(number("1\n").unwrap(), 1);
     assert_eq!(
         number("rack 7").unwrap_err().to_string(),

@@ -28,7 +28,7 @@ fn put(root: &TempDir, path: &str, text: &str) {
 }
 
 #[test]
-fn address_members_and_failure_domain_are_read() {
+fn address_and_members_are_read() {
     let (root, microk8s) = machine();
     let backend = "var/snap/microk8s/current/var/kubernetes/backend";
     put(
@@ -41,7 +41,6 @@ fn address_members_and_failure_domain_are_read() {
         &format!("{backend}/cluster.yaml"),
         "- Address: 10.0.0.1:19001\n  ID: 3297041220608546238\n  Role: 1\n",
     );
-    put(&root, &format!("{backend}/failure-domain"), "4\n");
     let info = microk8s.info().unwrap();
     assert_eq!(
         (info.address.as_str(), info.id),
