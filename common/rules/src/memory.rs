@@ -124,12 +124,11 @@ mod tests {
         group
     }
 
-    /// Checks that `Hot` fires, or not, soon after it has moved in the 20th minute of its fault.
+    /// Checks whether `Hot` fires 12 minutes into its fault, if it has moved after 8.
     fn check_after_move(moved: &'static [&'static str], fires: bool) {
         // One group has a fixed order. The old rules are last: they mark their series as stale.
-        let mut both = group("new", moved, ">= 1200");
-        both.rules
-            .extend(group("old-optional", &[], "< 1200").rules);
+        let mut both = group("new", moved, ">= 480");
+        both.rules.extend(group("old-optional", &[], "< 480").rules);
         let rules = File { groups: vec![both] }.text("", &Catalogue::default());
 
         let test = format!(
@@ -140,7 +139,7 @@ tests:
     input_series: [{{series: t, values: 2x30}}]
     promql_expr_test:
       - expr: count(ALERTS{{alertstate="firing"}}) or vector(0)
-        eval_time: 22m
+        eval_time: 12m
         exp_samples: [{{labels: "{{}}", value: {}}}]
 "#,
             u8::from(fires)
