@@ -170,4 +170,3 @@ partner:
 #   ledger: 90d
 #   webhooks: 14d
 #   size: 512MiB
-# old_metric_labels: false

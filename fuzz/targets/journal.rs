@@ -1,7 +1,6 @@
 //! A checkpoint or an event of the router's journal, of any release.
 
 #![no_main]
-#![expect(deprecated, reason = "the router still reads events of format 1")]
 
 use gjallarhorn_engine::{Engine, Format1Event, Policy};
 

@@ -8,7 +8,6 @@ use crate::webhook::evidence::Report;
 
 /// Why Alertmanager does not have the Watchdog alert of this project.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ChainBreak {
     /// No Alertmanager answers.
     AlertmanagerDown,

@@ -14,7 +14,7 @@ use crate::notification::Notification;
 use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
-use crate::reaction::{OpenMessage, ReactionSilence};
+use crate::reaction::OpenMessage;
 use crate::render::muted::Muted;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
 use crate::scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
@@ -150,24 +150,6 @@ impl Engine {
         apply::apply(&mut self.state, &self.policy, &self.commands, at, event)
     }
 
-    /// Makes the engine believe every end, as earlier releases did, until the next
-    /// [`Event::Configured`]. This is for the replay of their events.
-    pub fn believe_every_end(&mut self) {
-        self.state.knows_unknown = false;
-    }
-
-    /// Makes the next [`Event::Configured`] take the warnings that fire as named. This is for the
-    /// replay of the events of releases that sent no message about a warning that joined a group.
-    pub fn take_warnings_as_named(&mut self) {
-        self.state.names_warnings = false;
-    }
-
-    /// Makes the engine announce each return of an alert, as earlier releases did, until the next
-    /// [`Event::Configured`]. This is for the replay of their events.
-    pub fn announce_every_return(&mut self) {
-        self.state.holds_returns = false;
-    }
-
     /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that
     /// its sender tries again, and apply [`Event::TableFull`] unless [`Engine::is_full`].
     pub fn has_room(&self, sender: &str, webhook: &Webhook) -> bool {
@@ -292,16 +274,6 @@ impl Engine {
     /// Up to `most` messages whose reactions should be read, the most important first.
     pub fn open_messages(&self, target: &TargetName, most: usize) -> Vec<OpenMessage> {
         self.state.open_messages(target, most)
-    }
-
-    /// The id of a message, and the silences that 0.3.0 has made for it. End them in Alertmanager,
-    /// and then apply [`crate::ReactionChange::SilencesEnded`].
-    pub fn spent_silences(
-        &self,
-        target: &TargetName,
-        _now: Timestamp,
-    ) -> Option<(String, Vec<ReactionSilence>)> {
-        self.state.old_silences(target)
     }
 
     /// The warnings and critical alerts that do not ring, the most severe first. `listed` are the

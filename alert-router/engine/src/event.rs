@@ -17,7 +17,6 @@ use crate::webhook::{Alert, Webhook};
 /// One event. It is written to the journal and then applied. The names of its variants and fields
 /// are part of the journal's format.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Event {
     /// A webhook was accepted.
     Received {

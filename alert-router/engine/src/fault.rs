@@ -7,7 +7,6 @@ use crate::policy::{InhibitRule, Matcher};
 
 /// What has a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Part {
     /// The router does not run as its file says.
     Configuration,
@@ -46,7 +45,6 @@ impl Part {
 
 /// The texts of the critical alert about a fault.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Fault {
     /// The name of the router's machine.
     pub host: String,

@@ -95,11 +95,6 @@
 mod apply;
 mod chain;
 mod commands;
-#[deprecated(
-    since = "0.4.0",
-    note = "the description of the item names what replaces it"
-)]
-mod compat;
 mod decision;
 mod describe;
 mod ending;
@@ -109,6 +104,7 @@ mod fault;
 mod labels;
 mod names;
 pub mod notification;
+mod old_journals;
 mod partner;
 mod partner_news;
 pub mod plan;
@@ -124,8 +120,6 @@ pub mod webhook;
 
 pub use chain::{ChainBreak, is_our_watchdog};
 pub use commands::Commands;
-#[expect(deprecated, reason = "the released paths")]
-pub use compat::{Event, Format1Event, Learned};
 pub use decision::{Decision, DecisionKind};
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
 pub use event::{Outcome, Suppression};
@@ -133,6 +127,7 @@ pub use fault::{Fault, Part};
 pub use labels::identity::Identity;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 pub use notification::{Digest, Kind, Notification, NotifiedGroup};
+pub use old_journals::{Format1Event, read_old_event};
 pub use partner::{PartnerReport, PartnerTarget, PartnerView};
 pub use partner_news::PartnerNews;
 pub use plan::Next;

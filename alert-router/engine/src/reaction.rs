@@ -4,7 +4,6 @@
 mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +22,6 @@ pub(crate) type Firings = BTreeSet<FiringId>;
 
 /// A reaction that has a meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Reaction {
     /// 👀: "I'm on it".
     Acknowledge,
@@ -34,9 +32,6 @@ pub enum Reaction {
 impl Reaction {
     /// All of them.
     pub const ALL: &[Self] = &[Self::Acknowledge, Self::Silence];
-    /// How long the silence of a reaction lasted in 0.3.0.
-    #[deprecated(since = "0.4.0", note = "a reaction makes no silence")]
-    pub const SILENCE: Duration = Duration::from_secs(24 * 3600);
 
     /// Its emoji.
     pub const fn emoji(self) -> &'static str {
@@ -101,13 +96,12 @@ pub struct ReactionSilence {
 
 /// What has happened to a message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ReactionChange {
     /// A person has reacted. Only events of 0.3.0 have silences.
     Added(NewReaction, Vec<ReactionSilence>),
     /// The reaction to the message with this id was taken back.
     Removed(String, Reaction),
-    /// The router has ended these silences of the message with this id.
+    /// The router has ended these silences of the message with this id. Only stored events say so.
     SilencesEnded(String, Vec<ReactionSilence>),
     /// The message with this id no longer exists.
     Deleted(String),
@@ -150,7 +144,7 @@ pub(crate) struct WatchedMessage {
     pub(crate) acknowledged: Firings,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) mute: Option<Mute>,
-    /// Those of 0.3.0 that are not ended yet.
+    /// Those that 0.3.0 has made; they end by themselves. A partner of 0.6.0 needs the field.
     pub(crate) silences: Vec<ReactionSilence>,
     pub(crate) confirmation: Option<String>,
 }

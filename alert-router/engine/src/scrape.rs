@@ -8,7 +8,6 @@ use crate::webhook::Labels;
 
 /// An alert without evidence that its sender no longer has.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ScrapeQuestion {
     pub(crate) alert: AlertRef,
     /// Its labels.
@@ -21,7 +20,6 @@ pub struct ScrapeQuestion {
 
 /// What Prometheus says about the scrape target of an alert.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Scrape {
     /// It has been up for minutes, and the rule does not find the fault.
     Healthy,

@@ -68,36 +68,4 @@ gjallarhorn_metrics::families! {
     pub HEARTBEATS = counter "gjallarhorn_router_heartbeats_total" None [result: &["ok", "failed", "withheld"]];
     /// Whether the partner has answered the last question (1) or not (0); absent without a partner.
     pub PARTNER_UP = gauge "gjallarhorn_router_partner_up" None [];
-    /// Deprecated: use `gjallarhorn_router_webhook_duration_seconds`.
-    pub ANSWER = histogram "gjallarhorn_router_answer_duration_seconds" Seconds [];
-    /// Deprecated: use `gjallarhorn_router_notification_latency_seconds`.
-    pub TIME_TO_TOLD = histogram "gjallarhorn_router_time_to_told_seconds" Seconds [target];
-    /// Deprecated: use `gjallarhorn_router_target_consecutive_failures`.
-    pub OLD_TARGET_FAILURES = gauge "gjallarhorn_router_target_failures" None [target];
-    /// Deprecated: use `gjallarhorn_router_dead_letters_total`.
-    pub OLD_DEAD_LETTERS = gauge "gjallarhorn_router_dead_letters" None [];
-    /// Deprecated: use `gjallarhorn_router_last_webhook_age_seconds`.
-    pub SENDER_AGE = gauge "gjallarhorn_router_sender_age_seconds" Seconds [source];
-}
-
-/// What `old_metric_labels` serves in place of the families with the same names. Both together
-/// would double every sum.
-pub mod old_labels {
-    /// [`super::RESULTS`], in the same order.
-    pub const RESULTS: &[&str] = &[
-        "accepted",
-        "memory",
-        "unreadable",
-        "too_large",
-        "unauthorized",
-        "full",
-        "overload",
-        "ending",
-        "unknown_sender",
-    ];
-
-    gjallarhorn_metrics::families! {
-        /// Deprecated: use the label `sender`.
-        pub WEBHOOKS = counter "gjallarhorn_router_webhooks_total" None [source, result: RESULTS];
-    }
 }

@@ -17,8 +17,7 @@ use serde_json::{Value, json};
 
 use crate::journal::FILE;
 use crate::text::spaced;
-// Released under these paths.
-pub use crate::time::{formatted, local, rfc3339, span, zone};
+use crate::time::{formatted, local, rfc3339, span, zone};
 
 /// The ledger cannot be read.
 #[derive(Debug, thiserror::Error)]

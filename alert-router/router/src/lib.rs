@@ -11,7 +11,6 @@ pub mod api;
 pub mod arrivals;
 pub mod auth;
 pub mod clock;
-mod compat;
 pub mod config;
 pub mod endpoint;
 pub mod event_loop;
@@ -23,6 +22,7 @@ pub mod journal;
 pub mod ledger;
 pub mod metrics;
 mod names;
+mod old_journals;
 pub mod pages;
 pub mod partner;
 pub mod previews;
@@ -36,13 +36,3 @@ mod text;
 pub mod time;
 pub mod verbs;
 pub mod worker;
-
-/// The released path of [`api::alertmanager`].
-pub use api::alertmanager as alertmanagers;
-
-/// The released path of [`journal::rows`].
-pub mod journal_rows {
-    #[expect(deprecated, reason = "the released paths")]
-    pub use crate::compat::events::replay;
-    pub use crate::journal::rows::*;
-}

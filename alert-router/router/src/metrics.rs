@@ -13,7 +13,7 @@ use prometheus::core::Collector;
 use prometheus::proto::MetricFamily;
 use prometheus::{Histogram, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, Opts};
 
-use crate::families::{self, old_labels};
+use crate::families;
 use crate::journal::JournalError;
 
 /// Buckets for commits and responses, from a fast disk to a failing one.
@@ -33,7 +33,6 @@ pub struct Metrics {
     commit: Histogram,
     journal_errors: IntCounterVec,
     heartbeats: IntCounterVec,
-    old_labels: bool,
 }
 
 impl Metrics {
@@ -58,7 +57,6 @@ impl Metrics {
             commit: Histogram::with_opts(buckets(&families::JOURNAL_COMMIT.definition, QUICK))?,
             journal_errors: counters(&families::JOURNAL_ERRORS)?,
             heartbeats: counters(&families::HEARTBEATS)?,
-            old_labels: false,
         };
         JournalError::WORDS
             .iter()
@@ -67,12 +65,6 @@ impl Metrics {
             .iter()
             .for_each(|word| drop(made.heartbeats.with_label_values(&[word])));
         Ok(made)
-    }
-
-    /// Selects [`families::old_labels`].
-    #[must_use]
-    pub fn with_old_labels(self, old_labels: bool) -> Self {
-        Metrics { old_labels, ..self }
     }
 
     /// Creates all series of a target with the value 0, so that `rate()` sees the first failure.
@@ -149,7 +141,7 @@ impl Metrics {
 
     /// Adds all series to a page.
     pub fn show(&self, page: &mut SnapshotBuilder) {
-        self.show_webhooks(page);
+        counts(page, &families::WEBHOOKS, &self.webhooks);
         histograms(page, &families::WEBHOOK_DURATION, &self.webhook_duration);
         counts(page, &families::DELIVERIES, &self.deliveries);
         histograms(
@@ -162,27 +154,6 @@ impl Metrics {
         histograms(page, &families::JOURNAL_COMMIT, &self.commit);
         counts(page, &families::JOURNAL_ERRORS, &self.journal_errors);
         counts(page, &families::HEARTBEATS, &self.heartbeats);
-        histograms(page, &families::ANSWER, &self.webhook_duration);
-        histograms(page, &families::TIME_TO_TOLD, &self.notification_latency);
-        page.push(&families::OLD_DEAD_LETTERS, [], self.dead_letters.get());
-    }
-
-    fn show_webhooks(&self, page: &mut SnapshotBuilder) {
-        if !self.old_labels {
-            return counts(page, &families::WEBHOOKS, &self.webhooks);
-        }
-        for metric in gathered(&self.webhooks) {
-            let [sender, result] = labels(&families::WEBHOOKS.definition, &metric);
-            let old = families::RESULTS
-                .iter()
-                .zip(old_labels::RESULTS)
-                .find(|(current, _)| **current == result);
-            page.push(
-                &old_labels::WEBHOOKS,
-                [sender, old.map_or(result, |(_, old)| old)],
-                metric.get_counter().get_value(),
-            );
-        }
     }
 }
 

@@ -5,14 +5,12 @@ use gjallarhorn_engine::{Engine, Limits, Policy, Timestamp};
 use gjallarhorn_service::failure::chain;
 use tracing::error;
 
-use crate::compat::old_journals;
 use crate::installation::COMMANDS;
 use crate::journal::load::StoredEvent;
-use crate::journal::rows::{
-    self, CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED, REPEATING_CONFIGURED,
-};
+use crate::journal::rows;
 use crate::journal::writer::Note;
 use crate::journal::{Entry, Loss, StoredState};
+use crate::old_journals;
 
 /// The result of a replay.
 #[derive(Debug)]
@@ -46,22 +44,8 @@ impl Replay {
             }
             None => {}
         }
-        let may_be_old = checkpoint.is_none_or(old_journals::may_be_format_1);
-        let old = stored
-            .events
-            .iter()
-            .take_while(|row| {
-                may_be_old
-                    && ![
-                        CONFIGURED,
-                        REPEATING_CONFIGURED,
-                        EDITING_CONFIGURED,
-                        OLD_CONFIGURED,
-                    ]
-                    .contains(&row.kind.as_str())
-            })
-            .count();
-        let (old, current) = stored.events.split_at(old);
+
+        let (old, current) = old_journals::split_after_format_1(checkpoint, &stored.events);
         if !old.is_empty() {
             replay.engine.set_policy(Policy {
                 inhibit_rules: Vec::new(),
@@ -121,15 +105,7 @@ fn read(row: &StoredEvent) -> Option<Event> {
 
 fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
     let rows = rows::apply_event(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
-    if row.kind == OLD_CONFIGURED {
-        engine.believe_every_end();
-    }
-    if [EDITING_CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str()) {
-        engine.take_warnings_as_named();
-    }
-    if [REPEATING_CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str()) {
-        engine.announce_every_return();
-    }
+    old_journals::decide_as_its_release(engine, row);
     Some(rows)
 }
 

@@ -1,10 +1,6 @@
 //! What a phone gets of the alerts, in simulated time: the grouping of an
 //! Alertmanager, then the router's engine with its default configuration. Times are seconds
 //! since the start, as in promtool.
-#![expect(
-    deprecated,
-    reason = "the router exports only its released configuration"
-)]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -17,8 +13,8 @@ use gjallarhorn_engine::{
     Severity, TargetName, Timestamp, Webhook, Zone,
 };
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_router::config::{Config, policy};
-use gjallarhorn_router::ledger::rfc3339;
+use gjallarhorn_router::config::{Config, for_engine};
+use gjallarhorn_router::time::rfc3339;
 use gjallarhorn_service::config::parse;
 use serde_json::Value;
 
@@ -119,7 +115,7 @@ fn usual_policy() -> Result<Policy> {
         "router.yaml",
         "preview: false\ndiscord: {phone: {webhook_url_file: /url}}\n",
     )?;
-    let made = policy(&config, Zone::default())?;
+    let made = for_engine(&config, Zone::default())?;
     Ok(POLICY.get_or_init(|| made).clone())
 }
 

@@ -14,7 +14,7 @@ use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::{free_port, temporary};
 use gjallarhorn_rig::smtp::Scripted;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
-use gjallarhorn_router::ledger::rfc3339;
+use gjallarhorn_router::time::rfc3339;
 use serde_json::json;
 
 use crate::actions::webhook;

@@ -27,7 +27,6 @@ const PROBERS: [&str; 4] = ["blackbox", "snmp", "ipmi", "probe"];
 /// What an alert, or a scrape target, is apart from the pod that reports it. Two with the same
 /// identity are one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Identity {
     /// The labels that stay.
     pub labels: Labels,

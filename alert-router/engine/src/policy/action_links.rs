@@ -18,10 +18,8 @@ pub enum Action {
 }
 
 impl Action {
-    /// Those for a fault that is seen.
-    pub const ALL: [Action; 2] = [Action::Acknowledge, Action::Silence];
-    /// With the one for unknown alerts, which comes first because ntfy shows only three links.
-    pub const WITH_CLOSE: [Action; 3] = [Action::Close, Action::Acknowledge, Action::Silence];
+    /// The one for unknown alerts comes first, because ntfy shows only three links.
+    pub const ALL: [Action; 3] = [Action::Close, Action::Acknowledge, Action::Silence];
 
     /// Its word in a URL.
     pub const fn word(self) -> &'static str {
@@ -67,12 +65,8 @@ impl ActionLinks {
     /// The text of the link to that page.
     pub const PAGE_LABEL: &str = "Details";
 
-    /// The path that is signed: `ack/GROUP/EPISODE/SECONDS`, with the end of its validity.
-    pub fn path(action: Action, group: &GroupId, episode: u64, until: Timestamp) -> String {
-        path(action.word(), group, episode, until)
-    }
-
-    /// The URL for the word of an action, or for [`Self::PAGE_WORD`].
+    /// The URL for the word of an action, or for [`Self::PAGE_WORD`]. The signed path ends with the
+    /// end of its validity.
     pub(crate) fn link(
         &self,
         word: &str,
@@ -80,11 +74,7 @@ impl ActionLinks {
         episode: u64,
         until: Timestamp,
     ) -> String {
-        let path = path(word, group, episode, until);
+        let path = format!("{word}/{group}/{episode}/{}", until.secs());
         format!("{}/{path}/{}", self.url, (self.sign)(&path))
     }
-}
-
-fn path(word: &str, group: &GroupId, episode: u64, until: Timestamp) -> String {
-    format!("{word}/{group}/{episode}/{}", until.secs())
 }

@@ -22,7 +22,6 @@ const MAX_WITH_GRAPH: usize = 8;
 
 /// The latest episode of a group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GroupDetails {
     /// The number of the episode.
     pub episode: u64,
@@ -57,7 +56,6 @@ pub struct GroupDetails {
 
 /// One alert of a group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AlertDetails {
     /// An id of hex digits, unique in its group.
     pub id: String,

@@ -94,13 +94,11 @@ fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> 
         Some(links) if group.open && !group.is_notice() => links,
         _ => return Vec::new(),
     };
-    let possible = Action::WITH_CLOSE
-        .into_iter()
-        .filter(|action| match action {
-            Action::Acknowledge => true,
-            Action::Silence => links.can_silence && !group.is_own(),
-            Action::Close => group.unknown().next().is_some(),
-        });
+    let possible = Action::ALL.into_iter().filter(|action| match action {
+        Action::Acknowledge => true,
+        Action::Silence => links.can_silence && !group.is_own(),
+        Action::Close => group.unknown().next().is_some(),
+    });
     let url = |action: Action| links.link(action.word(), id, group.episode, at.after(VALID));
     possible
         .filter_map(|action| link(action.label(), &url(action)))

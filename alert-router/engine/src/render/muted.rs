@@ -20,7 +20,6 @@ const ON_ITS_WAY: Duration = Duration::from_secs(6 * 60);
 
 /// A warning or a critical alert that does not ring, or whose return would not.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Muted {
     /// What is or was wrong, without a mark and without advice.
     pub text: String,

@@ -8,7 +8,6 @@
 pub(crate) mod certainty;
 pub(crate) mod ended;
 mod firing;
-pub(crate) mod format_1;
 pub(crate) mod group;
 mod groups;
 pub(crate) mod history;
@@ -32,6 +31,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::names::{AttemptId, GroupId, TargetName};
+use crate::old_journals::format_1;
 use crate::policy::Policy;
 use crate::time::Timestamp;
 

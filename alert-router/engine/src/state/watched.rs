@@ -6,7 +6,7 @@ use super::history::firing_id;
 use super::{Group, State, TrackedAlert};
 use crate::names::TargetName;
 use crate::notification::{Kind, Notification};
-use crate::reaction::{FiringId, Firings, OpenMessage, ReactionSilence, WatchedMessage};
+use crate::reaction::{FiringId, Firings, OpenMessage, WatchedMessage};
 
 /// The most messages of a group that are kept: its main message and the reminders of a day.
 const MAX_WATCHED: usize = 7;
@@ -27,14 +27,8 @@ pub(crate) fn insert(all: &mut Vec<WatchedMessage>, new: &WatchedMessage) {
     if all.len() > MAX_WATCHED {
         let oldest_short = all
             .iter()
-            .rposition(|message| !message.is_main && !message.mutes());
+            .rposition(|message| !message.is_main && message.mute.is_none());
         all.remove(oldest_short.unwrap_or(MAX_WATCHED));
-    }
-}
-
-impl WatchedMessage {
-    pub(crate) fn mutes(&self) -> bool {
-        self.mute.is_some() || !self.silences.is_empty()
     }
 }
 
@@ -126,15 +120,5 @@ impl State {
                     .map_or_else(|| message.shown.clone(), |sent| group.firings_at(sent)),
             });
         open.collect()
-    }
-
-    /// The id of a message, and the silences that 0.3.0 has made for it.
-    pub(crate) fn old_silences(
-        &self,
-        target: &TargetName,
-    ) -> Option<(String, Vec<ReactionSilence>)> {
-        let mut all = self.groups.values().flat_map(|group| &group.watched);
-        let message = all.find(|one| one.target == *target && !one.silences.is_empty())?;
-        Some((message.id.clone(), message.silences.clone()))
     }
 }

@@ -1,7 +1,6 @@
 //! A checkpoint and an event that the release d73b1ff wrote. The sender `quiet` has been silent for
 //! days, its alert `Forgotten` was put away, the warning `Warm` fires, and the target `stalled` has
 //! not answered.
-#![expect(deprecated, reason = "only the released types read this format")]
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{

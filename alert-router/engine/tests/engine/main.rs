@@ -7,7 +7,6 @@
 
 mod acknowledge;
 mod commands;
-mod compat;
 mod drop;
 mod ended;
 mod evidence;
@@ -24,6 +23,7 @@ mod maintenance;
 mod model;
 mod moved;
 mod named;
+mod old_events;
 mod outage;
 mod own;
 mod partner;

@@ -249,7 +249,7 @@ fn the_page_and_the_configuration_end_a_mute() {
 }
 
 #[test]
-fn a_silence_of_the_last_release_is_ended_and_its_day_stays_quiet() {
+fn the_stored_end_of_a_silence_of_0_3_0_keeps_its_day_quiet() {
     let tank = [critical("tank")];
     let mut world = told(&tank);
     let new = message(&world, "m1").new_reaction(Reaction::Silence, None);
@@ -260,12 +260,9 @@ fn a_silence_of_the_last_release_is_ended_and_its_day_stays_quiet() {
     world.apply(&Event::Reacted {
         change: ReactionChange::Added(new, silences.clone()),
     });
-    let spent = world.engine.spent_silences(&discord(), world.now);
-    assert_eq!(spent, Some(("m1".to_owned(), silences.clone())));
     world.apply(&Event::Reacted {
         change: ReactionChange::SilencesEnded("m1".into(), silences),
     });
-    assert_eq!(world.engine.spent_silences(&discord(), world.now), None);
     assert_eq!((0..10).position(|_| reminds(&mut world, &tank)), Some(5));
 }
 

@@ -17,9 +17,6 @@ use crate::api::prometheus_pages::{Group, Rules};
 use crate::api::{Api, command_limits};
 use crate::config::file::Config;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::verbs::connect_prometheus as connect;
-
 /// The Prometheus at this URL, with the password that the configuration has for it.
 ///
 /// # Errors

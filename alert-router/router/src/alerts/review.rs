@@ -16,9 +16,6 @@ use super::unwatched;
 use crate::api::Api;
 use crate::config::file::Config;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::verbs::all;
-
 const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 
 /// Compares the settings with the rules of the Prometheus at `url`, or else with the usual folder.

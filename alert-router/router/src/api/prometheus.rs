@@ -1,6 +1,9 @@
 //! The queries of Prometheus.
 
+use std::time::Duration;
+
 use gjallarhorn_client::Error;
+use gjallarhorn_client::Settings;
 use gjallarhorn_engine::Labels;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -8,6 +11,32 @@ use url::form_urlencoded::Serializer;
 
 use super::Api;
 use super::prometheus_pages::{Answer, Found};
+use crate::config::Config;
+use crate::secrets::Credentials;
+
+/// How long a query may take. A page waits for it.
+const DEADLINE: Duration = Duration::from_secs(4);
+/// The largest response: some thousand alerts.
+const LIMIT_BYTES: usize = 2 << 20;
+
+/// The Prometheus of a configuration, if it names one.
+///
+/// # Errors
+/// The URL or the certificate is invalid.
+pub fn connect(
+    config: &Config,
+    credentials: &Credentials,
+) -> Result<Option<Api>, gjallarhorn_client::Error> {
+    let Some(url) = &config.prometheus else {
+        return Ok(None);
+    };
+    let limits = Settings {
+        body_limit: LIMIT_BYTES,
+        deadline: DEADLINE,
+        ..Settings::default()
+    };
+    Api::new(url, &config.prometheus_access, credentials, limits).map(Some)
+}
 
 /// A series in the response to an instant query.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

@@ -15,7 +15,7 @@ use crate::names::{is_name, is_this_machine};
 pub struct Complaint(pub String);
 
 /// Everything wrong with `config`, in the order of the file; empty if it can be used.
-pub(crate) fn complaints(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
+pub fn complaints(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
     let mut wrong = Vec::new();
     listen(config, allow_unauthenticated, &mut wrong);
     names(config, &mut wrong);

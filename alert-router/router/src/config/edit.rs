@@ -7,13 +7,9 @@
 use gjallarhorn_service::config::parse;
 use gjallarhorn_setup::yaml;
 
-use super::deprecated;
 use super::file::Config;
 use crate::names::DEFAULT_SENDER;
 use crate::targets::setup::scalar;
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::config::{edit, without_own_sections};
 
 /// The sections that can be changed, in the order in which they are appended.
 fn sections() -> impl Iterator<Item = &'static str> {
@@ -68,8 +64,7 @@ pub(crate) fn change(text: &str, old: &Config, new: &Config) -> Edited {
             continue;
         }
         let text = &edited.text;
-        let place =
-            yaml::section(text, name).or_else(|| yaml::section(text, deprecated::old_name(name)?));
+        let place = yaml::section(text, name);
         let changed = match place.clone() {
             None => yaml::with_keys(text, &[], &wanted),
             Some(_) if SHARED.contains(&name) && before.is_empty() => wanted

@@ -29,7 +29,7 @@ use crate::targets::{self, Section};
 /// all messages on its preview page.
 #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct Config {
+pub struct Config {
     /// Addresses to listen on.
     pub(crate) listen: Vec<String>,
     /// The URL at which phones reach the router, for links in messages.
@@ -53,7 +53,6 @@ pub(crate) struct Config {
     /// monitored.
     pub(crate) state_dir: PathBuf,
     /// The webhook endpoint: authentication and size limit.
-    #[serde(alias = "intake")]
     pub(crate) endpoint: Endpoint,
     /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
     pub(crate) senders: BTreeMap<String, Sender>,
@@ -77,15 +76,11 @@ pub(crate) struct Config {
     /// When notifications are sent.
     pub(crate) timing: Timing,
     /// How long the journal keeps its rows.
-    #[serde(alias = "keep")]
     pub(crate) retention: Retention,
     /// A request to an external monitoring service while everything works.
     pub(crate) heartbeat: Option<Heartbeat>,
     /// A second router on another machine.
     pub(crate) partner: Option<Partner>,
-    /// Whether metrics whose labels have changed are served with those of the first release
-    /// instead.
-    pub(crate) old_metric_labels: bool,
     /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 mutes them. Whoever
     /// can react can then mute.
     pub(crate) reactions: bool,
@@ -118,7 +113,6 @@ impl Default for Config {
             retention: Retention::default(),
             heartbeat: None,
             partner: None,
-            old_metric_labels: false,
             reactions: false,
             weekly_report: Vec::new(),
         }

@@ -15,7 +15,7 @@ use crate::names::PREVIEW;
 ///
 /// # Errors
 /// A condition that cannot be read.
-pub(crate) fn for_engine(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
+pub fn for_engine(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
     let timing = &config.timing;
     let partner = config.partner.as_ref().map(Partner::policy);
     let mut inhibit_rules = inhibit_rules(config.inhibit_rules.as_deref())?;

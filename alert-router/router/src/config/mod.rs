@@ -6,7 +6,6 @@
 mod access;
 mod complaints;
 mod conditions;
-pub(crate) mod deprecated;
 pub mod edit;
 pub(crate) mod file;
 mod for_engine;
@@ -17,22 +16,20 @@ pub(crate) mod matchers;
 mod partner;
 mod routes;
 mod sections;
+pub(crate) mod warnings;
 
 pub use crate::names::is_name;
 pub use access::{Access, BasicAuth};
 pub use complaints::Complaint;
-pub(crate) use complaints::complaints;
-pub use file::TargetFlags;
-pub(crate) use for_engine::for_engine;
+pub use complaints::complaints;
+pub use file::{Config, TargetFlags};
+pub use for_engine::for_engine;
 pub use heartbeat::Heartbeat;
 pub use hours::Hours;
 pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
 pub use partner::{Partner, PartnerRole};
 pub use routes::{Fallback, RouteNode};
 pub use sections::{Endpoint, Reminder, Retention, Sender, Timing};
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::config::{Config, check, policy};
 
 #[cfg(test)]
 mod tests;

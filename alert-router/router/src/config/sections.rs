@@ -1,14 +1,10 @@
 //! The sections of the configuration file that have no file of their own.
 
-use std::fmt;
-
 use gjallarhorn_engine::QuietHours;
 use gjallarhorn_service::config::{Size, Span};
 use gjallarhorn_service::secret::SecretFile;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use serde::de::value::{MapAccessDeserializer, StrDeserializer};
-use serde::de::{self, Deserializer, MapAccess, Visitor};
 
 use super::{BasicAuth, Hours};
 
@@ -23,7 +19,6 @@ pub struct Endpoint {
     /// Files with a bearer token each; several, so that one can be rotated.
     pub bearer_token_files: Vec<SecretFile>,
     /// A user and a password.
-    #[serde(alias = "basic")]
     pub basic_auth: Option<BasicAuth>,
     /// The largest webhook that is read.
     pub max_body: Size<1024, { 64 << 20 }>,
@@ -72,7 +67,6 @@ pub struct Timing {
     /// message.
     pub quiet_hours: Hours,
     /// How often a firing alert is announced again.
-    #[serde(deserialize_with = "reminder_or_time")]
     pub reminder: Reminder,
     /// After what time the first message about an alert is called late.
     pub late_after: Span<10, HOUR>,
@@ -130,37 +124,6 @@ impl Default for Reminder {
     }
 }
 
-/// Also reads the deprecated form, one time for both severities. An untagged enum would lose the
-/// error messages.
-fn reminder_or_time<'de, D: Deserializer<'de>>(input: D) -> Result<Reminder, D::Error> {
-    struct Either;
-
-    impl<'de> Visitor<'de> for Either {
-        type Value = Reminder;
-
-        fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-            out.write_str("times for `critical` and `warning`")
-        }
-
-        fn visit_unit<E: de::Error>(self) -> Result<Reminder, E> {
-            Ok(Reminder::default())
-        }
-
-        fn visit_str<E: de::Error>(self, text: &str) -> Result<Reminder, E> {
-            Span::deserialize(StrDeserializer::new(text)).map(|time| Reminder {
-                critical: time,
-                warning: time,
-            })
-        }
-
-        fn visit_map<A: MapAccess<'de>>(self, keys: A) -> Result<Reminder, A::Error> {
-            Reminder::deserialize(MapAccessDeserializer::new(keys))
-        }
-    }
-
-    input.deserialize_any(Either)
-}
-
 /// How long the journal keeps its rows.
 #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
@@ -168,7 +131,6 @@ pub struct Retention {
     /// What happened to each alert.
     pub ledger: Span<DAY, { 3650 * DAY }>,
     /// The webhooks themselves.
-    #[serde(alias = "raw")]
     pub webhooks: Span<HOUR, { 365 * DAY }>,
     /// The most the journal may hold; beyond it the oldest rows are deleted early.
     pub size: Size<{ 8 << 20 }, { 64 << 30 }>,

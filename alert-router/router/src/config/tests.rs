@@ -111,31 +111,17 @@ fn every_bad_file_gets_its_exact_words() {
 }
 
 #[test]
-fn deprecated_keys_mean_the_same_and_each_gets_one_warning() {
-    let old = "intake: {basic: {username: a, password_file: /b}}\nkeep: {raw: 2d}\ntiming: {reminder: 6h}";
-    let new = "endpoint: {basic_auth: {username: a, password_file: /b}}\nretention: {webhooks: 2d}\n\
-               timing: {reminder: {critical: 6h, warning: 6h}}";
-    assert_eq!(parse::<Config>("", old).unwrap(), parse("", new).unwrap());
-    let warnings = |text| deprecated::warnings(&parse("", text).unwrap());
-    assert_eq!(warnings(new), [""; 0]);
-    assert_eq!(
-        warnings(old),
-        [
-            "`intake` is deprecated, use `endpoint`",
-            "`intake.basic` is deprecated, use `endpoint.basic_auth`",
-            "`keep` is deprecated, use `retention`",
-            "`keep.raw` is deprecated, use `retention.webhooks`",
-            "`timing.reminder: 6h` is deprecated, use `timing.reminder.critical` and `timing.reminder.warning`",
-        ]
-    );
-}
-
-#[test]
-fn a_key_under_both_names_is_refused() {
-    let error = parse::<Config>("", "intake: {}\nendpoint: {}")
-        .unwrap_err()
-        .to_string();
-    assert!(error.contains("key given twice: `endpoint`"), "{error}");
+fn a_removed_key_is_refused() {
+    for text in [
+        "intake: {}",
+        "endpoint: {basic: {username: a, password_file: /b}}",
+        "keep: {}",
+        "retention: {raw: 2d}",
+        "timing: {reminder: 6h}",
+        "old_metric_labels: false",
+    ] {
+        assert!(parse::<Config>("", text).is_err(), "{text}");
+    }
 }
 
 #[test]

@@ -136,7 +136,7 @@ fn what_is_ambiguous_gets_the_corrected_line() {
 
 #[test]
 fn an_empty_list_of_targets_gets_a_warning() {
-    let warnings = |text| deprecated::warnings(&parse("", text).unwrap());
+    let warnings = |text| warnings::of(&parse("", text).unwrap());
     let expected = "`routes.routes[0].targets: []` means the targets of the route above, or all; to send nothing write `drop: true`";
     assert_eq!(
         warnings("routes: {routes: [{match: [alertname=Noisy], targets: []}]}"),

@@ -11,8 +11,7 @@ use serde::Deserialize as _;
 use serde::de::IntoDeserializer as _;
 use serde::de::value::{Error, StrDeserializer};
 
-use super::WebhookEndpoint;
-pub use crate::names::is_host;
+use crate::names::is_host;
 use crate::pages::Controls;
 
 /// The path.
@@ -22,21 +21,10 @@ const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m. `
 
 /// The HTTP route.
 #[must_use]
-pub fn guarded(controls: &Arc<Controls>) -> Route {
+pub fn route(controls: &Arc<Controls>) -> Route {
     let guard = controls.access.guard();
     let controls = controls.clone();
     Route::post(PATH, move |request| answer(controls.clone(), request.head)).guard(guard)
-}
-
-/// Deprecated: use [`guarded`]. The route with the credentials of webhooks.
-#[must_use]
-pub fn route(endpoint: &Arc<WebhookEndpoint>) -> Route {
-    guarded(&Arc::new(Controls::plain(
-        &endpoint.shared,
-        &endpoint.events,
-        endpoint.authentication.clone(),
-        None,
-    )))
 }
 
 async fn answer(controls: Arc<Controls>, head: Head) -> Answer {

@@ -25,9 +25,6 @@ use crate::shared::Shared;
 pub use crate::auth::{self, unauthorized};
 pub use crate::names::DEFAULT_SENDER;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::events::event;
-
 /// The path; a sender's name may follow.
 pub const PATH: &str = "/v1/alertmanager";
 /// The path of the [`crate::arrivals::Report`].

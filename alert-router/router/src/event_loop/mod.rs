@@ -37,8 +37,6 @@ use write_backlog::{StartupBuffer, WriteBacklog};
 
 use event_sender::Queued;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::events::QueuedEvent;
 pub(crate) use event_sender::event_of;
 pub use event_sender::{EventSender, Stored, SubmitError};
 

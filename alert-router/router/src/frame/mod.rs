@@ -62,7 +62,7 @@ pub(crate) fn without_signatures(html: &str) -> String {
             .collect::<Vec<_>>()
             .join(EXAMPLE)
     };
-    Action::WITH_CLOSE
+    Action::ALL
         .map(Action::word)
         .into_iter()
         .chain([ActionLinks::PAGE_WORD])

@@ -11,13 +11,9 @@ use gjallarhorn_engine::{
     Timestamp, parse,
 };
 
-use crate::compat::old_journals;
 use crate::journal::Entry;
 use crate::journal::entry::{AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow};
 use crate::journal::load::StoredEvent;
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::events::{apply, read, rows};
 
 const RECEIVED: &str = "received";
 const REPORTED: &str = "reported";
@@ -181,7 +177,7 @@ fn decision_row(seq: u64, n: u32, at: Timestamp, decision: &Decision) -> Decisio
 pub(crate) fn read_event(stored: &StoredEvent, limits: &Limits) -> Option<Event> {
     // Earlier releases have stored several kinds of events under these names.
     if [LEARNED, REPORTED].contains(&stored.kind.as_str()) {
-        return old_journals::read(&stored.body);
+        return gjallarhorn_engine::read_old_event(&stored.body);
     }
     if stored.kind != RECEIVED {
         return serde_json::from_slice(&stored.body).ok();

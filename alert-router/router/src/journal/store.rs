@@ -167,12 +167,6 @@ impl Store {
     pub(super) fn connection(&self) -> &Connection {
         &self.connection
     }
-
-    /// The file.
-    #[must_use]
-    pub fn path(&self) -> &Path {
-        &self.path
-    }
 }
 
 /// The cache has room for the pages of one commit of the ledger, or they would be written twice.

@@ -206,7 +206,7 @@ impl Actions {
         let [action, group, episode] = parts[..] else {
             return None;
         };
-        let action = Action::WITH_CLOSE
+        let action = Action::ALL
             .into_iter()
             .find(|known| known.word() == action)?;
         Some((action, GroupId(group.to_owned()), episode.parse().ok()?))

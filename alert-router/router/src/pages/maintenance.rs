@@ -190,29 +190,3 @@ fn answer(status: u16, body: &impl Template, head: &Head) -> Answer {
         &body.to_string(),
     )
 }
-
-/// Deprecated: use [`routes`]. The page without a login.
-#[derive(Clone, Debug)]
-pub struct Maintenance {
-    /// The key of the forms.
-    pub key: Key,
-    /// The engine.
-    pub shared: Arc<Shared>,
-    /// The event loop.
-    pub events: EventSender,
-    /// Knows the hosts.
-    pub prometheus: Arc<Option<Prometheus>>,
-}
-
-impl Maintenance {
-    /// Its routes.
-    #[must_use]
-    pub fn routes(self) -> [Route; 2] {
-        let nobody = Authentication::new(&Endpoint::default(), Arc::default());
-        let controls = Controls::plain(&self.shared, &self.events, nobody, Some(self.key));
-        routes(&Arc::new(Controls {
-            prometheus: self.prometheus,
-            ..controls
-        }))
-    }
-}

@@ -34,7 +34,6 @@ use std::sync::Arc;
 use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
 use url::form_urlencoded;
 
-use crate::auth::Authentication;
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
 use access::Access;
@@ -42,9 +41,6 @@ use hosts::Hosts;
 use wall::prometheus::Prometheus;
 
 pub use crate::frame::{AGAIN, ago, frame};
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::serve::escape;
 
 /// What the pages and commands need that mute alerts.
 #[derive(Debug)]
@@ -60,27 +56,6 @@ pub struct Controls {
 }
 
 impl Controls {
-    /// Controls with only the token for commands, and no list of hosts.
-    pub(crate) fn plain(
-        shared: &Arc<Shared>,
-        events: &EventSender,
-        authentication: Authentication,
-        key: Option<signed::Key>,
-    ) -> Controls {
-        let access = Arc::new(Access {
-            needs_login: false,
-            key,
-            authentication,
-            shared: shared.clone(),
-        });
-        Controls {
-            access,
-            shared: shared.clone(),
-            events: events.clone(),
-            prometheus: Arc::default(),
-        }
-    }
-
     /// The hosts that are known.
     pub async fn hosts(&self) -> Hosts {
         Hosts::known(&self.shared, self.prometheus.as_ref().as_ref()).await

@@ -37,17 +37,11 @@ pub(crate) fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, mutes: &Arc<Mu
     let parts = (shared.clone(), secrets.clone(), mutes.clone());
     Route::get("/", move |_| {
         let (shared, secrets, mutes) = parts.clone();
-        async move { super::answer(secrets.scrub(&page_with(&shared, mutes.list().await))) }
+        async move { super::answer(secrets.scrub(&page(&shared, mutes.list().await))) }
     })
 }
 
-/// The page, without the alerts that only Alertmanager has.
-#[must_use]
-pub fn page(shared: &Shared, _head: &Head) -> String {
-    page_with(shared, muted::known(shared))
-}
-
-fn page_with(shared: &Shared, muted: Listing) -> String {
+fn page(shared: &Shared, muted: Listing) -> String {
     let now = shared.clock.now();
     let mut problems = problems(shared);
     problems.extend(muted.problem.clone());

@@ -15,9 +15,6 @@ use crate::event_loop::EventSender;
 use crate::secrets::Credentials;
 use crate::shared::Shared;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::serve::start_partner as start;
-
 /// Between two questions.
 const PAUSE: Duration = Duration::from_secs(2);
 /// So many questions in a row must have the same outcome, because this router itself may have been

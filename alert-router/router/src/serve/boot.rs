@@ -22,9 +22,6 @@ use crate::replay::Replay;
 use crate::shared::Shared;
 use crate::time;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::serve::{Booted, boot, keep, policy};
-
 /// How long the start waits until the journal is read.
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -77,9 +74,7 @@ pub(crate) async fn restore(
     );
     log_time_zone();
     first.push(engine.event_for_policy());
-    let metrics = Metrics::new()
-        .context("make the metrics")?
-        .with_old_labels(config.old_metric_labels);
+    let metrics = Metrics::new().context("make the metrics")?;
     config
         .senders
         .keys()

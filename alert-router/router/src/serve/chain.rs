@@ -11,12 +11,12 @@ use serde_json::Value;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 
+use crate::api::Api;
 use crate::api::Asked;
 use crate::api::alertmanager::Alertmanagers;
 use crate::api::prometheus::query_path;
 use crate::endpoint::DEFAULT_SENDER;
 use crate::event_loop::EventSender;
-use crate::pages::wall::prometheus::Prometheus;
 use crate::shared::Shared;
 
 /// Between two questions, and before the first.
@@ -32,7 +32,7 @@ const ON_ITS_WAY: u8 = 3;
 /// found.
 pub(super) fn start(
     alertmanagers: Option<Alertmanagers>,
-    prometheus: Arc<Option<Prometheus>>,
+    prometheus: Option<Api>,
     shared: Arc<Shared>,
     events: EventSender,
     tasks: &mut JoinSet<()>,
@@ -44,7 +44,7 @@ pub(super) fn start(
         loop {
             ticks.tick().await;
             let finding = match &alertmanagers {
-                Some(alertmanagers) => find(alertmanagers, Option::as_ref(&prometheus)).await,
+                Some(alertmanagers) => find(alertmanagers, prometheus.as_ref()).await,
                 None => Some((None, false)),
             };
             let finding = finding.filter(|(found, _)| !recovery.explains(*found));
@@ -118,7 +118,7 @@ fn hides(found: ChainBreak, cause: ChainBreak) -> bool {
 /// does not say.
 async fn find(
     alertmanagers: &Alertmanagers,
-    prometheus: Option<&Prometheus>,
+    prometheus: Option<&Api>,
 ) -> Option<(Option<ChainBreak>, bool)> {
     Some(match alertmanagers.watchdogs().await {
         Asked::Dead => (Some(ChainBreak::AlertmanagerDown), false),
@@ -128,11 +128,11 @@ async fn find(
     })
 }
 
-async fn why_missing(prometheus: Option<&Prometheus>) -> ChainBreak {
+async fn why_missing(prometheus: Option<&Api>) -> ChainBreak {
     let Some(prometheus) = prometheus else {
         return ChainBreak::NoWatchdog;
     };
-    match Asked::<Value>::of(prometheus.api().get(&query_path(FIRING)).await) {
+    match Asked::<Value>::of(prometheus.get(&query_path(FIRING)).await) {
         Asked::Dead => ChainBreak::PrometheusDown,
         Asked::Refused => ChainBreak::NoWatchdog,
         Asked::Answered(answer) if answer["data"]["result"][0].is_null() => ChainBreak::NoRules,
@@ -146,6 +146,9 @@ mod tests {
     use tokio::net::TcpListener;
 
     use super::*;
+    use crate::api::prometheus::connect;
+    use crate::config::Config;
+    use crate::secrets::Credentials;
 
     const OURS: &str = r#"[{"labels": {"alertname": "Watchdog"}, "annotations": {"runbook_url": "/runbooks/Watchdog"}}]"#;
     const OTHER: &str = r#"[{"labels": {"alertname": "Watchdog"}, "annotations": {}}]"#;
@@ -268,9 +271,23 @@ mod tests {
                 Some((Some(ChainBreak::NoRules), true)),
             ),
         ] {
-            let alertmanagers =
-                Alertmanagers::new(&[server(answers[0]).await, server(answers[1]).await]).unwrap();
-            let prometheus = Prometheus::new(&server(of_prometheus).await).unwrap();
+            let alertmanagers = Alertmanagers::from_config(
+                &Config {
+                    alertmanagers: vec![server(answers[0]).await, server(answers[1]).await],
+                    ..Config::default()
+                },
+                &Credentials::default(),
+            )
+            .unwrap();
+            let prometheus = connect(
+                &Config {
+                    prometheus: Some(server(of_prometheus).await),
+                    ..Config::default()
+                },
+                &Credentials::default(),
+            )
+            .unwrap()
+            .unwrap();
             assert_eq!(
                 find(&alertmanagers.unwrap(), Some(&prometheus)).await,
                 wanted,

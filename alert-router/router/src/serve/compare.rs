@@ -35,9 +35,7 @@ pub fn start(
 ) {
     tasks.spawn(async move {
         let (mut comparison, mut failed) = (Comparison::default(), false);
-        let mut has_widened = false;
         loop {
-            has_widened = has_widened || alertmanagers.widen_old_silences().await.is_ok();
             tokio::time::sleep(INTERVAL).await;
             match alertmanagers.ask().await {
                 Ok(mut answer) => {
@@ -45,7 +43,7 @@ pub fn start(
                     answer.follow_moves(&endpoint.shared.engine());
                     let now = endpoint.shared.clock.now();
                     let senders = senders(&endpoint.shared.engine(), &answer, now);
-                    let differences = comparison.compare_all(Instant::now(), &senders, &answer);
+                    let differences = comparison.compare(Instant::now(), &senders, &answer);
                     for (sender, differences) in senders.iter().zip(differences) {
                         correct(&endpoint, &sender.name, differences).await;
                     }

@@ -12,14 +12,10 @@ use gjallarhorn_service::secret::{Secret, environment};
 use tokio::task::JoinSet;
 use tracing::warn;
 
-use super::metrics_page;
 use crate::config::Heartbeat;
 use crate::config::file::Config;
 use crate::secrets::Credentials;
 use crate::shared::Shared;
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::serve::{start, start_with};
 
 /// The longest time that a notification may wait.
 const TOO_OLD: Duration = Duration::from_secs(300);
@@ -134,12 +130,10 @@ fn ill(shared: &Shared) -> Option<String> {
         return Some(format!("no webhook from {source}"));
     }
     let now = shared.clock.now();
-    metrics_page::targets(shared)
-        .into_iter()
-        .find_map(|(name, status)| {
-            let late = status
-                .oldest
-                .is_some_and(|oldest| now.since(oldest) > TOO_OLD);
-            (status.stopped || late).then(|| format!("messages do not reach the target {name}"))
-        })
+    shared.targets().into_iter().find_map(|(name, status)| {
+        let late = status
+            .oldest
+            .is_some_and(|oldest| now.since(oldest) > TOO_OLD);
+        (status.stopped || late).then(|| format!("messages do not reach the target {name}"))
+    })
 }

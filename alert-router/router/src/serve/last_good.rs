@@ -10,6 +10,7 @@ use tracing::warn;
 
 use super::reload::{Content, Source};
 use crate::config::file::Config;
+use crate::old_journals::last_good::with_todays_keys;
 
 const NAME: &str = "last-good.yaml";
 /// More than a configuration may have.
@@ -42,8 +43,8 @@ fn write(folder: &Path, text: String) {
     }
 }
 
-/// The copy of this source's file. It has passed the checks of the release that stored it, and a
-/// newer check must not keep it from running. Blocks.
+/// The copy of this source's file. It has passed the checks of the release that stored it, and
+/// neither a newer check nor a removed key must keep it from running. Blocks.
 pub(crate) fn load(source: &Source) -> Option<Content> {
     let path = state_dirs(source)
         .into_iter()
@@ -57,7 +58,9 @@ pub(crate) fn load(source: &Source) -> Option<Content> {
         path: Some(path),
         ..source.clone()
     };
-    let content = copy.unchecked().ok()?;
+    let text = copy.text()?;
+    let config = config::parse(NAME, &with_todays_keys(&text)).ok()?;
+    let content = copy.with_flags(config, text);
 
     // The flags are not part of the copy, and may have changed.
     let is_unprotected = content.config.is_open() && !content.config.endpoint.has_secret();

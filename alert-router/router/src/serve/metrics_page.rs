@@ -13,12 +13,6 @@ use crate::shared::Shared;
 /// The most series on a page.
 const SERIES: usize = 5_000;
 
-/// Every target and how it is doing, by name.
-#[must_use]
-pub fn targets(shared: &Shared) -> Vec<(TargetName, TargetStatus)> {
-    shared.targets()
-}
-
 /// The page of `/metrics`.
 #[must_use]
 pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
@@ -33,7 +27,7 @@ pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
     );
     let answers = shared.partner().is_up();
     page.push_some(&families::PARTNER_UP, [], answers);
-    for (name, status) in targets(shared) {
+    for (name, status) in shared.targets() {
         target(shared, &mut page, &name, &status);
     }
     let mut text = String::new();
@@ -55,11 +49,6 @@ fn target(shared: &Shared, page: &mut SnapshotBuilder, name: &TargetName, status
         [&name.0],
         status.consecutive_failures,
     );
-    page.push(
-        &families::OLD_TARGET_FAILURES,
-        [&name.0],
-        status.consecutive_failures,
-    );
     page.push_some(
         &families::LAST_DELIVERY,
         [&name.0],
@@ -72,7 +61,6 @@ fn senders(shared: &Shared, page: &mut SnapshotBuilder) {
     for (source, status) in shared.senders() {
         let age = now.since(status.last_webhook_at).as_secs_f64();
         page.push(&families::LAST_WEBHOOK_AGE, [&source], age);
-        page.push(&families::SENDER_AGE, [&source], age);
     }
 }
 

@@ -44,13 +44,6 @@ use parts::Parts;
 use settings::{Loader, Refusal, Settings};
 use sockets::Sockets;
 
-/// The released path of [`crate::ledger::reader`].
-pub use crate::ledger::reader as from_ledger;
-pub use parts::site;
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::serve::{Prepared, run};
-
 /// How long notifications in flight may take to be answered while the router shuts down.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 /// How often a router that could not start as configured tries that again.
@@ -135,12 +128,11 @@ impl Reload {
     }
 }
 
-/// What the journal and the metrics are made with.
+/// What the journal is made with.
 #[derive(PartialEq)]
 struct Storage {
     state_dir: PathBuf,
     keep: Keep,
-    old_metric_labels: bool,
 }
 
 impl Storage {
@@ -148,7 +140,6 @@ impl Storage {
         Storage {
             state_dir: config.state_dir.clone(),
             keep: boot::retention(config),
-            old_metric_labels: config.old_metric_labels,
         }
     }
 }

@@ -61,8 +61,8 @@ impl Parts {
         let (workers, webhooks) = workers(settings, shared, events, graphs.clone())?;
         let endpoint = endpoint(config, shared, events, secrets);
         let alertmanagers = Alertmanagers::from_config(config, credentials)?;
-        let prometheus =
-            Arc::new(Prometheus::from_config(config, credentials).context("prometheus")?);
+        let api = crate::api::prometheus::connect(config, credentials).context("prometheus")?;
+        let prometheus = Arc::new(api.clone().map(Prometheus::new));
         let access = Arc::new(Access {
             needs_login: config.needs_login(),
             key: Key::open(&config.state_dir).ok(),
@@ -88,27 +88,17 @@ impl Parts {
             compare::start(alertmanagers, endpoint.clone(), &mut others);
         }
         for webhook in &webhooks {
-            others.spawn(reactions::run(
-                webhook.clone(),
-                alertmanagers.clone(),
-                events.clone(),
-            ));
+            others.spawn(reactions::run(webhook.clone(), events.clone()));
         }
         partner::watch::spawn(config, credentials, shared, events, &mut others)?;
         chain::start(
             alertmanagers.clone(),
-            prometheus.clone(),
+            api.clone(),
             shared.clone(),
             events.clone(),
             &mut others,
         );
-        scrapes::start(
-            prometheus.clone(),
-            shared.clone(),
-            events.clone(),
-            &mut others,
-        )
-        .await;
+        scrapes::start(api.clone(), shared.clone(), events.clone(), &mut others).await;
         let reporter = weekly::Reporter {
             controls: controls.clone(),
             ledger: ledger.clone(),
@@ -124,12 +114,7 @@ impl Parts {
         let site = read_only_site(shared, secrets, &ledger, endpoint, &mutes)
             .route(for_partner)
             .route(running.route(&access))
-            .route(pages::wall::route_with(
-                shared,
-                secrets,
-                &prometheus,
-                &mutes,
-            ));
+            .route(pages::wall::route(shared, secrets, &prometheus, &mutes));
         let alerts = AlertPages {
             controls,
             ledger,
@@ -234,7 +219,7 @@ fn with_controls(mut site: Site, alerts: AlertPages, mutes: &Arc<Mutes>) -> Site
         ..
     } = &**controls;
     let mut routes = vec![
-        endpoint::maintenance::guarded(controls),
+        endpoint::maintenance::route(controls),
         pages::history::route(controls, &alerts.ledger),
     ];
     routes.extend(alerts.routes());
@@ -257,28 +242,6 @@ fn with_controls(mut site: Site, alerts: AlertPages, mutes: &Arc<Mutes>) -> Site
         site = site.reload_guard(access.guard());
     }
     routes.into_iter().fold(site, Site::route)
-}
-
-/// The webhook endpoint, `/v1/maintenance`, and the pages that need only the engine and the ledger.
-#[must_use]
-pub fn site(
-    shared: &Arc<Shared>,
-    secrets: &Arc<Secrets>,
-    state_dir: PathBuf,
-    endpoint: Arc<WebhookEndpoint>,
-) -> Site {
-    let maintenance = endpoint::maintenance::route(&endpoint);
-    let ledger = LedgerReader::new(state_dir, shared.clone(), secrets.clone());
-    let history = ledger.route("/history", pages::history::page, pages::answer);
-    read_only_site(
-        shared,
-        secrets,
-        &ledger,
-        endpoint,
-        &Mutes::new(shared.clone(), None),
-    )
-    .route(maintenance)
-    .route(history)
 }
 
 /// The webhook endpoint, and the pages that change nothing.

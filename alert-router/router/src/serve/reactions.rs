@@ -5,12 +5,11 @@ use std::time::Duration;
 
 use anyhow::Result;
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{OpenMessage, ReactionChange, ReactionSilence, TargetName};
+use gjallarhorn_engine::{OpenMessage, ReactionChange, TargetName};
 use gjallarhorn_service::secret::Secret;
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 
-use crate::api::alertmanager::Alertmanagers;
 use crate::event_loop::EventSender;
 use crate::targets::discord::transport::Webhook;
 use crate::targets::stop_if_gone;
@@ -19,8 +18,7 @@ use crate::targets::stop_if_gone;
 const PAUSE: Duration = Duration::from_secs(2);
 /// The longest pause after failures.
 const MAX_PAUSE: Duration = Duration::from_secs(300);
-/// The shortest time between two reads of one message, and between two failed requests to
-/// Alertmanager.
+/// The shortest time between two reads of one message.
 const INTERVAL: Duration = Duration::from_secs(30);
 /// How often a stopped webhook is tried. Discord bans an address that goes on using a deleted one.
 const STOPPED: Duration = Duration::from_secs(3600);
@@ -32,38 +30,29 @@ const PREFERRED: usize = 15;
 struct Reader {
     webhook: Webhook,
     target: TargetName,
-    alertmanagers: Option<Alertmanagers>,
     events: EventSender,
     /// By id: when a message was last asked for, and what it showed when it was last read.
     asked: BTreeMap<String, (Instant, Option<OpenMessage>)>,
     requests: u64,
-    alertmanager_failed_at: Option<Instant>,
     /// When the webhook was last found to be gone, or last tried since, and its URL then.
     tried: Option<(Instant, Option<Secret>)>,
 }
 
 /// Runs until it is aborted. It sends no request while reactions are off, or no message takes
 /// any.
-pub(super) async fn run(
-    webhook: Webhook,
-    alertmanagers: Option<Alertmanagers>,
-    events: EventSender,
-) {
+pub(super) async fn run(webhook: Webhook, events: EventSender) {
     let (target, asked) = (TargetName(webhook.name.clone()), BTreeMap::new());
     let mut reader = Reader {
         webhook,
         target,
-        alertmanagers,
         events,
         asked,
         requests: 0,
-        alertmanager_failed_at: None,
         tried: None,
     };
     let (mut pause, mut asked_at) = (PAUSE, Instant::now());
     loop {
         sleep(PAUSE).await;
-        reader.end_old_silences().await;
         reader.try_stopped_webhook().await;
         if asked_at.elapsed() >= pause
             && let Some(message) = reader.next()
@@ -158,53 +147,6 @@ impl Reader {
             let target = self.target.clone();
             let _ = self.events.apply(Event::Resumed { target }).await;
         }
-    }
-
-    /// Ends the silences that 0.3.0 has made for reactions. Both routers of a pair do this, because
-    /// ending a silence twice does no harm.
-    async fn end_old_silences(&mut self) {
-        if self
-            .alertmanager_failed_at
-            .is_some_and(|at| at.elapsed() < INTERVAL)
-        {
-            return;
-        }
-        let shared = &self.webhook.shared;
-        let Some((message, spent)) = shared
-            .engine()
-            .spent_silences(&self.target, shared.clock.now())
-        else {
-            return;
-        };
-        match self.expire(&spent).await {
-            Ok(()) => drop(
-                self.submit(ReactionChange::SilencesEnded(message, spent))
-                    .await,
-            ),
-            Err(error) => {
-                warn!(
-                    reason = format!("{error:#}"),
-                    "cannot end the silence of a reaction"
-                );
-                self.alertmanager_failed_at = Some(Instant::now());
-            }
-        }
-    }
-
-    /// A silence of the same alert with another end was made in another way, and stays.
-    async fn expire(&self, spent: &[ReactionSilence]) -> Result<()> {
-        let Some(alertmanagers) = &self.alertmanagers else {
-            return Ok(());
-        };
-        let (alertmanagers, _) = alertmanagers.answering().await?;
-        let alerts: Vec<_> = spent.iter().map(|silence| silence.labels.clone()).collect();
-        for (id, until) in alertmanagers.own_silences(&alerts).await? {
-            if spent.iter().any(|silence| silence.until == until) {
-                alertmanagers.expire(&id).await?;
-                info!(id, "silence ended in Alertmanager");
-            }
-        }
-        Ok(())
     }
 
     async fn submit(&self, change: ReactionChange) -> Result<()> {

@@ -10,15 +10,11 @@ use gjallarhorn_service::secret::environment;
 use tokio::task::JoinSet;
 use tracing::info;
 
-use super::metrics_page;
 use crate::config::file::Config;
-use crate::config::{complaints, deprecated};
+use crate::config::{complaints, warnings};
 use crate::event_loop::EventSender;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
-
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::serve::reloader;
 
 /// How often secret files are looked at.
 const LOOK: Duration = Duration::from_secs(30);
@@ -52,7 +48,7 @@ pub(crate) struct Content {
     pub(crate) config: Config,
     /// The keys and values of its file, without comments.
     pub(super) text: String,
-    /// One sentence for each deprecated key.
+    /// One sentence for each key that does not mean what it seems to.
     pub(super) warnings: Vec<String>,
 }
 
@@ -69,12 +65,12 @@ impl Source {
         config_file(self.path.as_deref(), Path::new(DEFAULT_FILE))
     }
 
-    /// One sentence for each deprecated key in the file.
+    /// One sentence for each key of the file that does not mean what it seems to.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         self.file()
             .and_then(|path| load(&path).ok())
-            .map(|file| deprecated::warnings(&file))
+            .map(|file| warnings::of(&file))
             .unwrap_or_default()
     }
 
@@ -102,22 +98,32 @@ impl Source {
 
     /// Reads the configuration, and checks only its keys and the types of their values.
     pub(super) fn unchecked(&self) -> Result<Content, ConfigError> {
-        let (mut config, text) = match self.file() {
+        let (config, text) = match self.file() {
             Some(path) => load_with_text::<Config>(&path)?,
             None => Default::default(),
         };
+        Ok(self.with_flags(config, text))
+    }
 
+    /// The keys and values of the file, whether or not this release knows them.
+    pub(super) fn text(&self) -> Option<String> {
+        let (_, text) = load_with_text::<serde_json::Value>(&self.file()?).ok()?;
+        Some(text)
+    }
+
+    /// The content of the file, with the flags above it.
+    pub(super) fn with_flags(&self, mut config: Config, text: String) -> Content {
         if !self.overrides.listen.is_empty() {
             config.listen.clone_from(&self.overrides.listen);
         }
         if let Some(directory) = &self.overrides.state_dir {
             config.state_dir.clone_from(directory);
         }
-        Ok(Content {
+        Content {
             config,
             text,
             warnings: self.warnings(),
-        })
+        }
     }
 
     /// Only the keys of [`Source::content`].
@@ -145,7 +151,7 @@ pub fn watch_secrets(
                 continue;
             }
             info!(changed, "secrets were read again");
-            let mut targets = metrics_page::targets(&shared).into_iter();
+            let mut targets = shared.targets().into_iter();
             // The secret may be another one's, so only the target's answer ends the alert about it.
             if targets.any(|(_, status)| status.stopped) {
                 let configured = shared.engine().event_for_policy();

@@ -15,7 +15,6 @@ use tracing::warn;
 
 use crate::api::{self, Api};
 use crate::event_loop::EventSender;
-use crate::pages::wall::prometheus::Prometheus;
 use crate::shared::Shared;
 use sight::Sight;
 
@@ -27,7 +26,7 @@ const INTERVAL: Duration = Duration::from_secs(30);
 /// Tells the engine whether Prometheus is asked, before the first webhook can arrive, and starts
 /// the questions.
 pub(super) async fn start(
-    prometheus: Arc<Option<Prometheus>>,
+    prometheus: Option<Api>,
     shared: Arc<Shared>,
     events: EventSender,
     tasks: &mut JoinSet<()>,
@@ -37,8 +36,8 @@ pub(super) async fn start(
         let _ = events.apply(event).await;
     }
     tasks.spawn(async move {
-        if let Some(prometheus) = Option::as_ref(&prometheus) {
-            keep_asking(prometheus.api(), &shared, &events).await;
+        if let Some(prometheus) = &prometheus {
+            keep_asking(prometheus, &shared, &events).await;
         }
     });
 }

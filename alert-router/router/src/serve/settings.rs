@@ -154,10 +154,7 @@ impl Loader {
 
         // Without a target, nobody would hear of the fault. But a file that never had one, and that
         // only a newer check refuses, loses nothing.
-        let is_unchanged = self
-            .source
-            .unchecked()
-            .is_ok_and(|file| file.text == last.text);
+        let is_unchanged = self.source.text().is_some_and(|text| text == last.text);
         let loses_nothing =
             refusal.is_in_file && is_unchanged && last.config.remote_targets().next().is_none();
         if !has_usable_target(&last.config, &credentials) && !loses_nothing {

@@ -8,9 +8,6 @@ use gjallarhorn_service::log;
 
 use crate::config::TargetFlags;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::verbs::{Cli, Verb};
-
 pub(crate) const EXAMPLES: &str = "\
 Examples:
   gjallarhorn-router                                  receive alerts on 127.0.0.1:19193 and send them to the targets
@@ -321,29 +318,6 @@ pub struct SetupOptions {
     /// Only report when the router on HOST stops answering; needs no Prometheus here
     #[arg(long, value_name = "HOST", conflicts_with_all = ["hosts", "remove", "partner"])]
     pub witness: Option<String>,
-    // These fields were released. They take the values of flags that the kinds declare, and
-    // `target_flags` gives them back.
-    /// The value of `--discord-webhook-url-file`.
-    #[arg(from_global)]
-    pub discord_webhook_url_file: Option<PathBuf>,
-    /// The value of `--mail-server`.
-    #[arg(from_global)]
-    pub mail_server: Option<String>,
-    /// The value of `--mail-to`.
-    #[arg(from_global)]
-    pub mail_to: Option<String>,
-    /// The value of `--mail-from`.
-    #[arg(from_global)]
-    pub mail_from: Option<String>,
-    /// The value of `--mail-username`.
-    #[arg(from_global)]
-    pub mail_username: Option<String>,
-    /// The value of `--mail-password-file`.
-    #[arg(from_global)]
-    pub mail_password_file: Option<PathBuf>,
-    /// The value of `--ntfy-topic-url-file`.
-    #[arg(from_global)]
-    pub ntfy_topic_url_file: Option<PathBuf>,
     /// The flags of each kind of target.
     #[command(flatten)]
     pub targets: TargetFlags,
@@ -360,30 +334,6 @@ pub struct SetupOptions {
     /// Remove what `setup` has written; what you changed yourself stays
     #[arg(long)]
     pub undo: bool,
-}
-
-impl SetupOptions {
-    /// The flags of each kind of target, also those that have a field of their own.
-    pub(super) fn target_flags(&self) -> TargetFlags {
-        let mut flags = self.targets.clone();
-        flags
-            .discord
-            .discord_webhook_url_file
-            .clone_from(&self.discord_webhook_url_file);
-        flags.mail.mail_server.clone_from(&self.mail_server);
-        flags.mail.mail_to.clone_from(&self.mail_to);
-        flags.mail.mail_from.clone_from(&self.mail_from);
-        flags.mail.mail_username.clone_from(&self.mail_username);
-        flags
-            .mail
-            .mail_password_file
-            .clone_from(&self.mail_password_file);
-        flags
-            .ntfy
-            .ntfy_topic_url_file
-            .clone_from(&self.ntfy_topic_url_file);
-        flags
-    }
 }
 
 /// What `render` prints.

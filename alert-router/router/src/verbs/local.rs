@@ -14,9 +14,6 @@ use crate::pages::access::{LOCAL_HEADER, local_proof};
 use crate::pages::signed::Key;
 use crate::secrets::Credentials;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::verbs::{address, ask, connect, senders};
-
 /// The URL of the router on this machine, and a client for it. With TLS, the client accepts only
 /// the certificate that the router uses.
 ///

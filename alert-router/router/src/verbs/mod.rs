@@ -31,9 +31,6 @@ use crate::serve::reload::Source;
 pub use crate::terminal::print;
 use cli::{Command, CommandLine, Options};
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::verbs::{read, run};
-
 /// Something failed.
 pub const FAILED: u8 = 1;
 /// Flags or configuration are wrong.

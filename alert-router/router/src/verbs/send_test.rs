@@ -21,9 +21,6 @@ use crate::serve::reload::DEFAULT_FILE;
 use crate::targets::TestMessage;
 use crate::time;
 
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::verbs::send;
-
 /// Between two messages: well inside Discord's five in two seconds, and apart for the ear.
 const PAUSE: Duration = Duration::from_secs(2);
 

@@ -38,3 +38,32 @@ fn its_last_good_copy_starts_takes_webhooks_and_rings() {
         assert!(code == Some(2) && said.contains(mistake), "{said}");
     }
 }
+
+#[test]
+fn a_copy_with_removed_keys_starts_with_its_token_and_rings() {
+    let mut router = Router::prepare(AT_ONCE);
+    router.start();
+    router.end();
+    let copy = router.state().join("last-good.yaml");
+    let stored = std::fs::read_to_string(&copy).expect("a copy");
+
+    // The file and its copy, as 0.6.0 left them.
+    let token = router.folder.path().join("old-token");
+    std::fs::write(&token, "a-token-below-intake-0123456789").expect("writes");
+    let removed = format!(
+        "\"intake\":\n  \"bearer_token_files\":\n    - {token:?}\n\"keep\":\n  \"raw\": \"2d\"\n\"old_metric_labels\": true\n"
+    );
+    router.configure(&format!("{AT_ONCE}{removed}"));
+    std::fs::write(&copy, stored + &removed).expect("writes");
+
+    router.start();
+    let (status, _) = router.ask("POST", "/v1/alertmanager", &webhook("Tank"));
+    assert_eq!(status, 401);
+    router.until("/preview", "alert router cannot use its configuration");
+
+    let (code, said) = router.command(&["check", "--offline"]);
+    assert!(
+        code == Some(2) && said.contains("unknown key `intake`"),
+        "{said}"
+    );
+}

@@ -82,7 +82,7 @@ fn check_advises_setup_for_what_has_changed_and_setup_corrects_it() -> Result<()
         &["No longer monitored: pi-1"],
     )?;
     home.first()
-        .shell("echo 'old_metric_labels: true' >>/etc/gjallarhorn/router.yaml")?;
+        .shell("echo 'retention: {ledger: 91d}' >>/etc/gjallarhorn/router.yaml")?;
     home.says(
         SETUP,
         0,

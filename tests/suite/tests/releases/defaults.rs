@@ -1,5 +1,4 @@
 //! The defaults of flags, configuration keys, alert settings and chart values.
-#![expect(deprecated, reason = "the released types are tested too")]
 
 use gjallarhorn_service::config;
 use serde::de::DeserializeOwned;

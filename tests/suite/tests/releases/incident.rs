@@ -46,6 +46,16 @@ fn end_of(pool: &str) -> Alert {
     alert(pool).over("2026-01-05T03:00:00Z")
 }
 
+/// The file of the first release, after the steps of the upgrade.
+fn with_todays_keys(config: &str) -> String {
+    config
+        .replace("intake:", "endpoint:")
+        .replace("basic:", "basic_auth:")
+        .replace("keep:", "retention:")
+        .replace("raw:", "webhooks:")
+        .replace("reminder: 4h", "reminder: {critical: 4h, warning: 4h}")
+}
+
 impl Incident {
     /// A router with the configuration of a release, not started yet.
     pub(super) fn new(release: &'static str, own_disk: Option<&'static str>) -> Result<Self> {
@@ -68,7 +78,10 @@ impl Incident {
             mail,
             router,
         };
-        let config = tree::read(&recording(release, "router.yaml"))?;
+        let mut config = tree::read(&recording(release, "router.yaml"))?;
+        if release == FIRST {
+            config = with_todays_keys(&config);
+        }
         fs::write(incident.router.config(), incident.filled(&config))?;
         Ok(incident)
     }

@@ -1,7 +1,6 @@
 //! Lists what users can write against: commands, flags, keys, routes, metrics, alerts, chart values
 //! and files. The programs are asked from outside, so the same code lists an old release and this
 //! one.
-#![expect(deprecated, reason = "the released types are tested too")]
 
 use gjallarhorn_rig::process::Running;
 use gjallarhorn_suite::contract::rules;

@@ -153,16 +153,6 @@ fn what_waited_arrives_nothing_rings_twice_and_old_messages_turn_green() -> Resu
         let (mut incident, mail_ids) = restored(release, ending)?;
         incident.router.start()?;
         incident.message("pool third")?;
-        let warnings = incident
-            .router
-            .log()
-            .matches("`intake` is deprecated, use `endpoint`")
-            .count();
-        ensure!(
-            warnings == usize::from(release == FIRST),
-            "{}",
-            incident.router.log()
-        );
         incident.finish(&mail_ids)
     })
 }

@@ -7,7 +7,7 @@ use gjallarhorn_rig::dice::Dice;
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::pair::{Link, NAMES, Pair, Part};
 use gjallarhorn_rig::wait::{unix_now, until};
-use gjallarhorn_router::ledger::rfc3339;
+use gjallarhorn_router::time::rfc3339;
 use serde_json::json;
 
 use super::story::{Story, TOLD_WITHIN, Tally, report};

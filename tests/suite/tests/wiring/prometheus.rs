@@ -1,8 +1,4 @@
 //! Mistakes in Prometheus, and both servers behind TLS, a password and a path.
-#![expect(
-    deprecated,
-    reason = "the router exports only its released configuration"
-)]
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_engine::Timestamp;
@@ -10,7 +6,7 @@ use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::{checkout, free_port, temporary};
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
-use gjallarhorn_router::alertmanagers::Alertmanagers;
+use gjallarhorn_router::api::alertmanager::Alertmanagers;
 use gjallarhorn_router::config::Config;
 use gjallarhorn_router::secrets::Credentials;
 use gjallarhorn_service::config::load;
@@ -123,11 +119,6 @@ fn rules_of_another_project_or_release(version: Version) -> Result<()> {
             "alertmanager: a Watchdog arrived",
             "its alert `Watchdog` is that of another project",
             "their rules are not loaded: ",
-            "warning: these rule files are of an older release",
-            &format!(
-                "whose alerts end when data is missing: {}.",
-                other.display()
-            ),
         ],
     )?;
     assert!(
@@ -196,7 +187,8 @@ fn tls_a_password_and_a_path(version: Version) -> Result<()> {
     until("the pool on the wall", DEFAULT_TIMEOUT, wall)?;
     let config: Config = load(&stack.router.config())?;
     let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
-    let alertmanagers = Alertmanagers::of(&config, &credentials)?.context("no Alertmanager")?;
+    let alertmanagers =
+        Alertmanagers::from_config(&config, &credentials)?.context("no Alertmanager")?;
     runtime::block_on(async {
         assert!(!alertmanagers.ask().await?.groups.is_empty());
         let tomorrow = Timestamp(i64::try_from(unix_now() + 86_400)? * 1000);

@@ -57,14 +57,6 @@ struct Created {
 }
 
 impl Alertmanagers {
-    /// The Alertmanagers at these URLs, which need no password; `None` if there is none.
-    ///
-    /// # Errors
-    /// A URL is invalid.
-    pub fn new(urls: &[String]) -> Result<Option<Alertmanagers>> {
-        Alertmanagers::with_access(urls, &Access::default(), &Credentials::default())
-    }
-
     /// The Alertmanagers of a configuration; `None` if there is none.
     ///
     /// # Errors
@@ -254,24 +246,6 @@ impl Alertmanagers {
         Ok(own
             .map(|silence| (silence.id.clone(), silence.end()))
             .collect())
-    }
-
-    /// A silence of an earlier release has the labels of the exporter's pod. Adds one with the same
-    /// end that outlasts the pod.
-    ///
-    /// # Errors
-    /// No Alertmanager answers, or none accepts a silence.
-    pub(crate) async fn widen_old_silences(&self) -> Result<()> {
-        let all = self.silences().await?;
-        let old: BTreeMap<Labels, Timestamp> = all
-            .iter()
-            .filter_map(|one| Some((one.to_widen(&all)?, one.end())))
-            .collect();
-        for (labels, until) in old {
-            let id = self.silence(&labels, until).await?;
-            tracing::info!(id, "added a silence that outlasts the pod of an exporter");
-        }
-        Ok(())
     }
 
     /// The silences of those Alertmanagers that answer.

@@ -133,16 +133,6 @@ impl Listed {
                 .any(|alert| exact.as_ref() == Some(alert) || self.has_matchers_of(alert))
     }
 
-    /// The labels of its alert, if it would end with the exporter's pod, and none of `all` was made
-    /// to outlast that.
-    pub(super) fn to_widen(&self, all: &[Listed]) -> Option<Labels> {
-        let labels = self
-            .exact_labels()
-            .filter(|_| self.holds() && self.comment == EXACT)?;
-        let identity = Identity::of(&labels);
-        (!all.iter().any(|other| other.has_matchers_of(&identity))).then_some(labels)
-    }
-
     fn holds(&self) -> bool {
         self.created_by == AUTHOR && self.status.state != "expired"
     }

@@ -82,19 +82,6 @@ async fn hours(controls: &Controls, kept: &Kept, now: Timestamp) -> Result<Hours
 
 const NO_PROMETHEUS: &str = "The router's configuration names no `prometheus`";
 
-/// The page without what Prometheus knows; `?before=SEQ` shows older episodes.
-///
-/// # Errors
-/// [`LedgerError`].
-pub fn page(directory: &Path, head: &Head, now: Timestamp) -> Result<String, LedgerError> {
-    Ok(frame(
-        "What happened",
-        PATH,
-        None,
-        &body(directory, head, now, Err(NO_PROMETHEUS.into()))?,
-    ))
-}
-
 fn body(
     directory: &Path,
     head: &Head,

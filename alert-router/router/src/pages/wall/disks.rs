@@ -25,11 +25,11 @@ const NUMBERS: [(&str, &str); 7] = [
     ("age", "smart_disk_power_on_seconds"),
 ];
 
-/// A spare in use has a second place in its vdev. An earlier exporter has no `zfs_disk_info`.
+/// A spare in use has a second place in its vdev.
 fn places(classes: &str) -> String {
     let on = "on (instance, pool, vdev)";
     format!(
-        "(zfs_disk_info or {on} zfs_vdev_info) and {on} \
+        "zfs_disk_info and {on} \
          (zfs_vdev_info{{disk!=\"\",class{classes}}} unless {on} zfs_vdev_aux{{reason=\"spared\"}})"
     )
 }

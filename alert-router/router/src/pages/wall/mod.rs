@@ -56,24 +56,9 @@ static POLICY: LazyLock<String> = LazyLock::new(|| {
     )
 });
 
-/// The route, without the alerts that only Alertmanager has.
-#[must_use]
-pub fn route(
-    shared: &Arc<Shared>,
-    secrets: &Arc<Secrets>,
-    prometheus: &Arc<Option<Prometheus>>,
-) -> Route {
-    route_with(
-        shared,
-        secrets,
-        prometheus,
-        &Mutes::new(shared.clone(), None),
-    )
-}
-
 /// `/wall` is the page, `/wall?part=1` the part of it that changes. With `tile=ID`, that tile is
 /// opened.
-pub(crate) fn route_with(
+pub(crate) fn route(
     shared: &Arc<Shared>,
     secrets: &Arc<Secrets>,
     prometheus: &Arc<Option<Prometheus>>,
@@ -96,7 +81,7 @@ pub(crate) fn route_with(
             };
             let ((numbers, details), muted) = tokio::join!(numbers, mutes.list());
             let opened = request.head.query("tile");
-            let part = view::render_with(look(&shared, numbers), &details, &muted, opened);
+            let part = view::render(look(&shared, numbers), &details, &muted, opened);
             let part = secrets.scrub(&part);
             let html = if request.head.query("part").is_some() {
                 part

@@ -2,22 +2,16 @@
 
 use std::time::Duration;
 
-use gjallarhorn_client::{Error, Settings};
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
 use super::tiles::{Details, Tile, details, queries, tiles};
 use crate::api::{self, Api};
-use crate::config::Access;
-use crate::config::file::Config;
-use crate::secrets::Credentials;
 
 /// How long an answer is shown before Prometheus is asked again.
 const FRESH: Duration = Duration::from_secs(20);
 /// How long all queries may take together. The page waits for them.
 const DEADLINE: Duration = Duration::from_secs(4);
-/// The largest response: some thousand alerts.
-const LIMIT_BYTES: usize = 2 << 20;
 
 /// The alert Watchdog always fires, so without it no other alert can be there.
 const NO_RULES: &str = "Prometheus has just started, or the alert rules are not loaded, cannot fire or are older than 0.3.0.";
@@ -39,40 +33,12 @@ pub struct Prometheus {
 }
 
 impl Prometheus {
-    /// The server at `url`, which needs no password.
-    ///
-    /// # Errors
-    /// The URL is invalid, or no client can be made.
-    pub fn new(url: &str) -> Result<Prometheus, Error> {
-        Prometheus::with_access(url, &Access::default(), &Credentials::default())
-    }
-
-    /// The server of a configuration, if it names one.
-    ///
-    /// # Errors
-    /// The URL or the certificate is invalid.
-    pub(crate) fn from_config(
-        config: &Config,
-        credentials: &Credentials,
-    ) -> Result<Option<Prometheus>, Error> {
-        let server = |url| Prometheus::with_access(url, &config.prometheus_access, credentials);
-        config.prometheus.as_deref().map(server).transpose()
-    }
-
-    fn with_access(
-        url: &str,
-        access: &Access,
-        credentials: &Credentials,
-    ) -> Result<Prometheus, Error> {
-        let limits = Settings {
-            body_limit: LIMIT_BYTES,
-            deadline: DEADLINE,
-            ..Settings::default()
-        };
-        Ok(Prometheus {
-            api: Api::new(url, access, credentials, limits)?,
+    /// A server that was not asked yet.
+    pub(crate) fn new(api: Api) -> Prometheus {
+        Prometheus {
+            api,
             last: Mutex::default(),
-        })
+        }
     }
 
     /// The server, for other queries.

@@ -65,14 +65,8 @@ struct Part {
     title: String,
 }
 
-/// Renders the page: the newest critical alert comes first.
-#[must_use]
-pub fn render(view: View) -> String {
-    render_with(view, &Details::default(), &Listing::default(), None)
-}
-
-/// `opened` is the id of a tile.
-pub(super) fn render_with(
+/// Renders the page: the newest critical alert comes first. `opened` is the id of a tile.
+pub(super) fn render(
     mut view: View,
     details: &Details,
     muted: &Listing,

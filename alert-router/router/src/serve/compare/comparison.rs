@@ -85,43 +85,8 @@ pub struct Differences {
 type Listed<'a> = BTreeMap<&'a str, &'a Alert>;
 
 impl Comparison {
-    /// Compares the groups that fire here with the answers of all Alertmanagers, if all are known
-    /// to come from them. `receivers` are those that send to this router.
-    pub fn compare(
-        &mut self,
-        now: Instant,
-        firing: &[ReportedGroup],
-        receivers: &[String],
-        answer: &Answer,
-    ) -> Differences {
-        let listed = |key: &AlertKey| ReportedAlert {
-            key: key.clone(),
-            starts_at: Timestamp(i64::MAX),
-            origin: String::new(),
-            was_listed: true,
-            is_lost: false,
-            has_evidence: false,
-            nodes: None,
-            summary: None,
-        };
-        let alerts = firing
-            .iter()
-            .flat_map(|group| &group.alerts)
-            .map(listed)
-            .collect();
-        let sender = Sender {
-            groups: firing.to_vec(),
-            alerts,
-            receivers: receivers.to_vec(),
-            ..Sender::default()
-        };
-        self.compare_all(now, &[sender], answer)
-            .pop()
-            .unwrap_or_default()
-    }
-
     /// The differences for each sender. Alerts that no sender can claim go to the first.
-    pub(super) fn compare_all(
+    pub(super) fn compare(
         &mut self,
         now: Instant,
         senders: &[Sender],

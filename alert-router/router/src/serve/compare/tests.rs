@@ -47,13 +47,50 @@ fn key(name: &str) -> AlertKey {
     }
 }
 
+impl Comparison {
+    /// Compares the groups that fire here with the answers of all Alertmanagers, if all are known
+    /// to come from them. `receivers` are those that send to this router.
+    fn of_one_sender(
+        &mut self,
+        now: Instant,
+        firing: &[ReportedGroup],
+        receivers: &[String],
+        answer: &Answer,
+    ) -> Differences {
+        let listed = |key: &AlertKey| ReportedAlert {
+            key: key.clone(),
+            starts_at: Timestamp(i64::MAX),
+            origin: String::new(),
+            was_listed: true,
+            is_lost: false,
+            has_evidence: false,
+            nodes: None,
+            summary: None,
+        };
+        let alerts = firing
+            .iter()
+            .flat_map(|group| &group.alerts)
+            .map(listed)
+            .collect();
+        let sender = Sender {
+            groups: firing.to_vec(),
+            alerts,
+            receivers: receivers.to_vec(),
+            ..Sender::default()
+        };
+        self.compare(now, &[sender], answer)
+            .pop()
+            .unwrap_or_default()
+    }
+}
+
 #[test]
 fn an_alert_is_gone_when_two_comparisons_agree() {
     let (mut comparison, start) = (Comparison::default(), Instant::now());
     let mut gone = |minutes: u64, listed: &str| {
         let now = start + Duration::from_secs(60 * minutes);
         comparison
-            .compare(now, &firing(&["Pool", "Disk"], None), &[], &answer(listed))
+            .of_one_sender(now, &firing(&["Pool", "Disk"], None), &[], &answer(listed))
             .gone
     };
     assert_eq!(gone(0, "Watchdog Pool"), []);
@@ -69,7 +106,7 @@ fn an_alert_that_was_never_sent_becomes_a_webhook() {
     let mut unsent = |minutes: u64, receiver: &str, listed: &str| {
         let now = start + Duration::from_secs(60 * minutes);
         comparison
-            .compare(
+            .of_one_sender(
                 now,
                 &firing(&["Pool"], None),
                 &[receiver.to_owned()],
@@ -155,8 +192,8 @@ fn sender(name: &str, receiver: &str, alerts: &[(&str, &str)]) -> Sender {
 /// The differences of each sender when they have lasted for some minutes.
 fn after(minutes: u64, senders: &[Sender], answer: &Answer) -> Vec<Differences> {
     let (mut comparison, start) = (Comparison::default(), Instant::now());
-    comparison.compare_all(start, senders, answer);
-    comparison.compare_all(start + Duration::from_secs(60 * minutes), senders, answer)
+    comparison.compare(start, senders, answer);
+    comparison.compare(start + Duration::from_secs(60 * minutes), senders, answer)
 }
 
 /// The names of the alerts in the webhooks of each sender.

@@ -125,14 +125,6 @@ pub fn create(message: &DiscordMessage) -> Result<Body, serde_json::Error> {
     body(serde_json::to_vec(&builder)?, message)
 }
 
-/// The body of an edit. It contains every part, so that nothing of the old message stays.
-///
-/// # Errors
-/// As [`create`].
-pub fn edit(message: &DiscordMessage) -> Result<Body, serde_json::Error> {
-    edit_keeping(message, false)
-}
-
 /// The body of an edit that replaces the files of a message by a graph, and changes no text.
 pub(super) fn graph(png: Bytes) -> Body {
     let file = File::graph(png);
@@ -149,11 +141,9 @@ pub(super) fn text(content: &str) -> Body {
     )
 }
 
-/// The same as [`edit`]. With `keeps_graph`, the file of the message stays unless there is a list.
-pub(super) fn edit_keeping(
-    message: &DiscordMessage,
-    keeps_graph: bool,
-) -> Result<Body, serde_json::Error> {
+/// The body of an edit. It contains every part, so that nothing of the old message stays. With
+/// `keeps_graph`, the file of the message stays unless there is a list.
+pub(super) fn edit(message: &DiscordMessage, keeps_graph: bool) -> Result<Body, serde_json::Error> {
     let mut builder = EditWebhookMessage::new()
         .content(&message.content)
         .embeds(message.embed.iter().map(embed).collect())
@@ -299,7 +289,7 @@ mod tests {
             content: "✅ over".into(),
             ..DiscordMessage::default()
         };
-        let sent = json_of(&edit(&short).expect("serialises"));
+        let sent = json_of(&edit(&short, false).expect("serialises"));
         assert_eq!(sent["allowed_mentions"]["parse"], json!([]));
         for cleared in ["embeds", "components", "attachments"] {
             assert_eq!(sent[cleared], json!([]), "{cleared}");

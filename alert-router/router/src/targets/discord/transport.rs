@@ -80,7 +80,7 @@ impl Webhook {
     ) -> Delivery {
         let edits = notification.edits.as_deref();
         let body = if edits.is_some() {
-            request::edit_keeping(message, keeps_graph)
+            request::edit(message, keeps_graph)
         } else {
             request::create(message)
         };

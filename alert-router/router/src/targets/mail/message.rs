@@ -24,21 +24,11 @@ pub struct Mail {
 }
 
 /// Writes a mail. The same message gets the same Message-ID, so a mail reader shows a retry only
-/// once.
+/// once. `png` is a graph for below the first line of the HTML part.
 ///
 /// # Errors
 /// An address or a header that lettre does not accept.
-pub fn write(
-    message: &MailMessage,
-    from: &Mailbox,
-    to: &Address,
-    date: Duration,
-) -> Result<Mail, lettre::error::Error> {
-    write_with_graph(message, from, to, date, None)
-}
-
-/// The same with a PNG below the first line of the HTML part.
-pub(super) fn write_with_graph(
+pub(super) fn write(
     message: &MailMessage,
     from: &Mailbox,
     to: &Address,
@@ -153,7 +143,14 @@ mod tests {
             .parse()
             .expect("an address");
         let to = "me@example.net".parse().expect("an address");
-        let mail = write(message, &from, &to, Duration::from_secs(1_790_000_000)).expect("a mail");
+        let mail = write(
+            message,
+            &from,
+            &to,
+            Duration::from_secs(1_790_000_000),
+            None,
+        )
+        .expect("a mail");
         assert_eq!(
             mail.envelope.to(),
             ["me@example.net".parse::<Address>().expect("an address")]

@@ -291,7 +291,13 @@ impl Mail {
         credentials: &Credentials,
     ) -> Result<()> {
         let to = self.to.get(name).context("no such recipient")?.parse()?;
-        let mail = message::write(content, &self.from.parse()?, &to, Timestamp::now().unix)?;
+        let mail = message::write(
+            content,
+            &self.from.parse()?,
+            &to,
+            Timestamp::now().unix,
+            None,
+        )?;
         let server = SmtpServer::new(&self.server, credentials);
         let settings = server.settings().map_err(anyhow::Error::msg)?;
         match Session::new(&settings)

@@ -101,9 +101,7 @@ impl Transport for Recipient {
     ) -> Delivery {
         let (content, date, graph) = (draft.mail(), self.shared.clock.wall(), graph.take());
         drop(draft);
-        let write = |png: Option<&[u8]>| {
-            message::write_with_graph(&content, &self.from, &self.to, date, png)
-        };
+        let write = |png: Option<&[u8]>| message::write(&content, &self.from, &self.to, date, png);
         let mail = match write(None) {
             Ok(mail) => mail,
             Err(error) => {

@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_text::duration::exact;
 
-use super::finding::{Finding, Kind, names};
+use super::finding::{Finding, names};
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
 use crate::api::prometheus_pages::{Group, Rule};
 use crate::text::shown;
@@ -19,10 +18,10 @@ fn is_our_rule(rule: &Rule) -> bool {
     is_ours(&rule.name, &rule.annotations)
 }
 
-/// Essential rules that are missing or old, and rules that are slow or fail.
+/// Essential rules that are missing, and rules that are slow or fail.
 pub(super) fn judge(groups: &[Group]) -> Vec<Finding> {
     let rules: Vec<&Rule> = groups.iter().flat_map(|group| &group.rules).collect();
-    let mut findings: Vec<Finding> = [missing(&rules), old(groups), slow(groups)]
+    let mut findings: Vec<Finding> = [missing(&rules), slow(groups)]
         .into_iter()
         .flatten()
         .collect();
@@ -72,36 +71,6 @@ fn missing(rules: &[&Rule]) -> Option<Finding> {
         Vec::from_iter(files).join(", ")
     );
     Some(Finding::of_setup(&what, "", &advice, RULE_FILES))
-}
-
-/// Rule files of a release whose alerts end when their data is missing.
-fn old(groups: &[Group]) -> Option<Finding> {
-    let is_same = |alert: &Alert, rule: &Rule| {
-        alert.name == rule.name && alert.labels.get("severity") == rule.labels.get("severity")
-    };
-    let is_old = |rule: &Rule| {
-        is_our_rule(rule)
-            && !has_evidence(&rule.annotations)
-            && ALERTS
-                .iter()
-                .any(|alert| is_same(alert, rule) && alert.has_evidence)
-    };
-    let files: BTreeSet<&str> = groups
-        .iter()
-        // The plain rules have no evidence on purpose.
-        .filter(|group| !group.name.starts_with(GROUP_PREFIX) && group.rules.iter().any(is_old))
-        .map(|group| group.file.as_str())
-        .collect();
-    let what = format!(
-        "these rule files are of an older release, whose alerts end when data is missing: {}. Upgrade the package or the chart, or \
-         write them again, and reload Prometheus:",
-        names(&files)
-    );
-    // They keep working, and may be a person's own copies.
-    (!files.is_empty()).then(|| Finding {
-        kind: Kind::Warning,
-        ..Finding::new(what, "gjallarhorn-router rules FOLDER")
-    })
 }
 
 fn slow(groups: &[Group]) -> Option<Finding> {

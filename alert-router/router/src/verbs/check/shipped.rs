@@ -20,7 +20,6 @@ pub(super) struct Alert {
     pub(super) file: String,
     /// The labels that its rule sets, with `alertname`.
     pub(super) labels: Labels,
-    pub(super) has_evidence: bool,
     /// Whether recording rules work for it.
     pub(super) has_records: bool,
 }
@@ -33,7 +32,6 @@ impl Alert {
             name: rule.name.clone(),
             file: format!("{}.yaml", rule.file),
             labels: labels.into_iter().collect(),
-            has_evidence: rule.remembered,
             // The Watchdog of earlier releases fires without any.
             has_records: rule.remembered && rule.name != WATCHDOG,
         }

@@ -183,7 +183,7 @@ fn judged_in(folder: &str, change: impl Fn(&mut Value)) -> Vec<String> {
 }
 
 #[test]
-fn the_shipped_rules_are_good_but_not_without_their_records_or_evidence() {
+fn the_shipped_rules_are_good_but_not_without_their_records() {
     assert_eq!(judged(|_| ()), [""; 0]);
     let without_records = judged(|rule| {
         if rule["labels"]["alertname"] == "ZfsPoolSuspended" {
@@ -193,16 +193,6 @@ fn the_shipped_rules_are_good_but_not_without_their_records_or_evidence() {
     assert!(
         without_records[0].contains("are not loaded: ZfsPoolSuspended. "),
         "{without_records:?}"
-    );
-    let old = judged(|rule| {
-        drop(
-            rule.get_mut("annotations")
-                .map(|all| all.as_object_mut().unwrap().remove("evidence")),
-        )
-    });
-    assert!(
-        old.len() == 1 && old[0].contains("of an older release"),
-        "{old:?}"
     );
 }
 

@@ -25,14 +25,10 @@ use anyhow::{Result, bail, ensure};
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_setup::plan::{self, Kind};
-#[doc(hidden)] // It was released here.
-pub use gjallarhorn_setup::yaml;
 use gjallarhorn_setup::{apply, disk, show};
 
 use super::cli::{Options, SetupOptions};
 use super::{FAILED, WRONG, exit_code, print, read_config, send_test, system};
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::verbs::receiver;
 use crate::config::edit::{change, without_sections_of_setup};
 use crate::config::file::Config;
 use crate::serve::reload::DEFAULT_FILE;

@@ -46,7 +46,7 @@ pub(super) fn ask_all(
             "Enter takes the answer in brackets. Nothing is changed before the last question.\n\n",
         );
     }
-    config.set_up_targets(&flags.target_flags(), setup)?;
+    config.set_up_targets(&flags.targets, setup)?;
     partner::set(config, setup, flags)?;
     // A witness gets no alerts.
     let asks = setup.asks && !partner::is_witness(config);

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::super::reasons::WORDS;
 use super::super::tile::label;
 use super::super::tiles::{Series, details, queries, tiles};
-use super::super::view::render_with;
+use super::super::view::render;
 use super::super::words::name;
 use super::{add_figures, alert, page_of, recorded, tile_in, view};
 use crate::names::without_port;
@@ -122,7 +122,7 @@ fn page_with(labels: &Labels, summary: &str, opened: Option<&str>) -> String {
     };
     let band = alert(1, Severity::Critical, "x elsewhere: worse");
     let view = view(vec![band, group], tiles(&responses).0);
-    render_with(view, &details(&responses), &Default::default(), opened)
+    render(view, &details(&responses), &Default::default(), opened)
 }
 
 fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {

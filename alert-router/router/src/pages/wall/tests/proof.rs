@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::super::tiles::details;
-use super::super::view::render_with;
+use super::super::view::render;
 use super::{add_figures, page_of, recorded, tile_in, view, with_counts, with_figures};
 
 fn assert_tile(page: &str, name: &str, state: &str, words: &str) {
@@ -180,7 +180,7 @@ fn the_title_counts_power_and_internet() {
             (&details, state, words),
             (&details.unknown(), "unknown", ""),
         ] {
-            let page = render_with(
+            let page = render(
                 view(Vec::new(), Vec::new()),
                 details,
                 &Default::default(),

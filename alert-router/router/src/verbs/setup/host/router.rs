@@ -31,7 +31,7 @@ pub(super) fn ask(
 ) -> Result<(Config, Setup)> {
     let mut new = old.clone();
     let mut setup = Setup::new(path, false);
-    new.set_up_targets(&flags.target_flags(), &mut setup)?;
+    new.set_up_targets(&flags.targets, &mut setup)?;
     if new.remote_targets().next().is_none() && !flags.yes {
         first_target::ask_until_set(&mut new, &mut setup)?;
         offers::ask(path, &mut new)?;

@@ -3,15 +3,15 @@
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::Event;
+use super::{format_1, read_old_event};
 use crate::Engine;
 use crate::apply::{Context, apply};
 use crate::commands::Commands;
 use crate::decision::{Decision, DecisionLog};
-use crate::event::Event as Current;
+use crate::event::Event;
 use crate::notification::Notification;
 use crate::policy::Policy;
-use crate::state::{State, TargetState, format_1};
+use crate::state::{State, TargetState};
 use crate::time::Timestamp;
 
 /// An event of a journal of format 1, for [`crate::Engine::apply_format_1`].
@@ -52,7 +52,7 @@ impl Format1Event {
             Ok(Changed::Silent { source, since }) => Self::Silent { source, since },
             // The sender's webhook ends the alert.
             Ok(Changed::SenderBack {}) => Self::Current(Event::Clock),
-            Err(_) => Self::Current(serde_json::from_slice(json).ok()?),
+            Err(_) => Self::Current(read_old_event(json)?),
         })
     }
 }
@@ -71,8 +71,8 @@ impl Engine {
         }
         match event {
             Format1Event::Current(event) => {
-                let mut event = Current::from(event.clone());
-                if let Current::Started { notification } = &mut event {
+                let mut event = event.clone();
+                if let Event::Started { notification } = &mut event {
                     state.align(policy, notification);
                 }
                 apply(state, policy, &Commands::default(), at, &event)

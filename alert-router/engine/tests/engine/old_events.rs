@@ -1,8 +1,6 @@
-//! The released [`Released`] event, and the JSON in which 0.3.0 has stored it.
-#![expect(deprecated, reason = "these tests are about the released types")]
+//! The JSON in which 0.3.0 has stored its events.
 
-use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Event as Released, Learned};
+use gjallarhorn_engine::read_old_event;
 use serde_json::{Value, json};
 
 /// An event of 0.3.0, which always wrote these four lists.
@@ -66,26 +64,7 @@ fn stored() -> Vec<(Value, Value)> {
 #[test]
 fn each_stored_event_of_0_3_0_becomes_the_one_that_it_meant() {
     for (old, meant) in stored() {
-        let released: Released = serde_json::from_value(old).unwrap();
-        assert_eq!(serde_json::to_value(Event::from(released)).unwrap(), meant);
+        let event = read_old_event(old.to_string().as_bytes()).unwrap();
+        assert_eq!(serde_json::to_value(event).unwrap(), meant);
     }
-}
-
-#[test]
-fn a_released_event_carries_any_event_through_json() {
-    let newer = json!({"TargetGone": {"target": "phone", "reason": "404"}});
-    let all = stored().into_iter().map(|(_, meant)| meant).chain([newer]);
-    for meant in all {
-        let event: Event = serde_json::from_value(meant).unwrap();
-        let text = serde_json::to_string(&Released::from(event.clone())).unwrap();
-        let released: Released = serde_json::from_str(&text).unwrap();
-        assert_eq!(Event::from(released), event);
-    }
-}
-
-#[test]
-fn the_default_of_learned_is_no_news() {
-    let news = Box::default();
-    let event = Event::from(Released::from(Learned::default()));
-    assert_eq!(event, Event::PartnerKnows { news });
 }

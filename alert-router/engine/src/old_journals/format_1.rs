@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::{Error, Value, from_value, json};
 
-use super::subject::Subject;
-use super::{Group, OWN_SENDER, SenderState, State, TargetState};
 use crate::names::{GroupId, TargetName, hash};
 use crate::notification::Notification;
 use crate::policy::Capabilities;
+use crate::state::subject::Subject;
+use crate::state::{Group, OWN_SENDER, SenderState, State, TargetState};
 use crate::time::Timestamp;
 
 /// The sender of the router's own alerts in this format.
