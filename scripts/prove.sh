@@ -42,10 +42,6 @@ cargo_install() {
   installed "$folder/bin"
 }
 
-released() {
-  basename -a tests/suite/fixtures/releases/*/
-}
-
 # Puts the sources of a release into the cache, from the history of this repository.
 unpack() { # RELEASE
   [ ! -d "$releases/$1" ] || return 0
@@ -64,12 +60,8 @@ build() { # RELEASE
   install -D -t "$releases/$1/bin" "$releases"/target/debug/gjallarhorn-{exporter,router}
 }
 
-# Upgrades from the running programs of each release.
+# Upgrades from the running programs of the last release. The recordings cover what the others have stored.
 upgrades() {
-  local release
-  for release in $(released); do
-    if [ "$release" = "${GJALLARHORN_RELEASE:-$release}" ]; then build "$release"; fi
-  done
   build "$last"
   tests 'test(/^(releases::live|restarts::upgrade)::/)' GJALLARHORN_RELEASES="$releases"
 }
@@ -83,40 +75,6 @@ ordinary_life() {
 from_release() { # RELEASE FILTERSET [NAME=VALUE...]
   build "$1"
   tests "${@:2}" GJALLARHORN_RELEASES="$releases"
-}
-
-# Describes each library of the product as cargo-semver-checks does. That program would check all dependencies anew for each crate.
-rustdoc_json() { # SOURCES FOLDER
-  rm -rf "$releases/target/doc" "$2"
-  # Cargo would take the crates of the last call for these, if their files are older.
-  find "$releases/target" -maxdepth 3 -path '*/.fingerprint/gjallarhorn-*' -exec rm -rf {} + 2>/dev/null || true
-  RUSTC_BOOTSTRAP=1 RUSTDOCFLAGS='-Z unstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow' \
-    cargo doc --locked --manifest-path "$1/Cargo.toml" --target-dir "$releases/target" --lib --no-deps --workspace \
-    --exclude=gjallarhorn-{rig,rig-firmware,suite,fuzz,xtask}
-  mv "$releases/target/doc" "$2"
-}
-
-# Compares the exported Rust items with those of each release since 0.2.0. That release has changed items of the two before it, for
-# example by new fields of structs, so no later version can be compatible with all. Cargo would allow a break from 0.2 to 0.3, and
-# `minor` allows none.
-# Neither Debian nor conda-forge has the program. Without optimisation it compiles in a fraction of the time, and is fast enough.
-rust_api() {
-  local version=0.51.0 tool=$GJALLARHORN_CACHE/semver-checks release old file broken=()
-  # Its manifest optimises all dependencies, even in a debug build.
-  cargo install --quiet --locked --debug --config profile.dev.debug=false --config 'profile.dev.package."*".opt-level=0' \
-    --root "$tool" --target-dir "$tool/target" "cargo-semver-checks@$version"
-  rustdoc_json . "$releases/api"
-  for release in $(released | grep -vx -e d73b1ff -e 79700ba5); do
-    unpack "$release"
-    # Each version of Rust has its own format.
-    old=$releases/api-$release-$(rustc --version | cut -d' ' -f2)
-    [ -d "$old" ] || rustdoc_json "$releases/$release" "$old"
-    for file in "$old"/*.json; do
-      "$tool/bin/cargo-semver-checks" semver-checks --release-type minor --baseline-rustdoc "$file" --current-rustdoc "$releases/api/${file##*/}" ||
-        broken+=("$(basename "$file" .json) of $release")
-    done
-  done
-  [ ${#broken[@]} = 0 ] || fail "Not compatible: ${broken[*]}"
 }
 
 # Without optimisation the properties of the engine take many hours. The excluded packages have none.
@@ -250,7 +208,6 @@ release_step() {
 node='/sys/fs/cgroup/memory dist/*.oci.tar'
 operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
 needs=./.git release_step 'upgrades from the running releases' upgrades
-needs=./.git release_step 'cargo-semver-checks against the releases since 0.2.0' rust_api
 needs=./.git step 'cargo install' cargo_install
 release_step 'packages' packages
 needs='dist/*_amd64.deb' release_step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie

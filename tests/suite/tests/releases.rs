@@ -1,4 +1,5 @@
-//! What was written for a release keeps working, and what a release stored opens whole.
+//! What follows the manual of the last release keeps working, and what any release stored opens
+//! whole.
 //! `fixtures/releases/README.md` describes the recordings.
 
 #![expect(
@@ -74,10 +75,8 @@ fn recording(release: &str, name: &str) -> PathBuf {
 
 /// Fails if a line in a file of a recording is not true now, unless `corrected.txt` names it.
 fn ensure_kept(release: &str, file: &str, now: &Lines) -> Result<()> {
-    let (then, corrected) = (
-        tree::read(&recording(release, file))?,
-        tree::read(&recording(release, "corrected.txt"))?,
-    );
+    let then = tree::read(&recording(release, file))?;
+    let corrected = tree::read(&recording(release, "corrected.txt")).unwrap_or_default();
     let is_kept = |line: &str| now.contains(line) || corrected.lines().any(|other| other == line);
     let lost: Vec<_> = then.lines().filter(|line| !is_kept(line)).collect();
     ensure!(

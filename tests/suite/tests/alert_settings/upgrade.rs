@@ -3,7 +3,7 @@
 use anyhow::ensure;
 use gjallarhorn_rig::kubernetes::ApiServer;
 use gjallarhorn_rig::place::program;
-use gjallarhorn_suite::tree;
+use gjallarhorn_suite::{LAST_RELEASE, tree};
 
 use super::*;
 
@@ -78,7 +78,7 @@ kubectl apply --server-side $(printf ' -f %s' "$tools"/crds/monitoring.coreos.co
 kubectl wait --for condition=established --timeout=60s crd --all
 cd "$work"
 mkdir before
-git -C "$checkout" archive 79700ba5 deploy/helm rules dashboards | tar -x -C before
+git -C "$checkout" archive "$release" deploy/helm rules dashboards | tar -x -C before
 "$tools/helm" install gjallarhorn before/deploy/helm/gjallarhorn
 "$tools/helm" upgrade gjallarhorn "$checkout/deploy/helm/gjallarhorn" --reset-then-reuse-values --values values.yaml
 "$tools/helm" package --version 99.0.0 "$checkout/deploy/helm/gjallarhorn"
@@ -94,7 +94,7 @@ fn settings_outlast_an_upgrade_of_the_chart() -> Result<()> {
     let (server, folder) = (ApiServer::start()?, temporary()?);
     fs::write(folder.path().join("values.yaml"), values(TANK_AND_PI))?;
     let said = server.shell(&format!(
-        "checkout='{}' work='{}'\n{CHART}",
+        "release={LAST_RELEASE} checkout='{}' work='{}'\n{CHART}",
         checkout().display(),
         folder.path().display()
     ))?;

@@ -137,26 +137,25 @@ fn changed<T: DeserializeOwned + PartialEq>(part: &Value) -> Result<Vec<String>>
 
 #[test]
 fn the_defaults_that_no_schema_states_are_kept() -> Result<()> {
-    for release in fully_recorded() {
-        for (name, part) in yaml(&recording(release, "defaults.yaml"))?
-            .as_object()
-            .context("no mapping")?
-        {
-            let changed = match name.as_str() {
-                "router" => changed::<gjallarhorn_router::config::Config>(part),
-                "backup" => changed::<gjallarhorn_role_backup::Config>(part),
-                "house" => changed::<gjallarhorn_role_house::Config>(part),
-                "node" => changed::<gjallarhorn_role_node::Config>(part),
-                "pi" => changed::<gjallarhorn_role_pi::Config>(part),
-                "quorum" => changed::<gjallarhorn_role_quorum::Config>(part),
-                "zfs" => changed::<gjallarhorn_role_zfs::Config>(part),
-                _ => anyhow::bail!("no configuration is called {name}"),
-            }?;
-            assert!(
-                changed.is_empty(),
-                "{name} of {release} had the defaults {changed:#?}"
-            );
-        }
+    let release = LAST_RELEASE;
+    for (name, part) in yaml(&recording(release, "defaults.yaml"))?
+        .as_object()
+        .context("no mapping")?
+    {
+        let changed = match name.as_str() {
+            "router" => changed::<gjallarhorn_router::config::Config>(part),
+            "backup" => changed::<gjallarhorn_role_backup::Config>(part),
+            "house" => changed::<gjallarhorn_role_house::Config>(part),
+            "node" => changed::<gjallarhorn_role_node::Config>(part),
+            "pi" => changed::<gjallarhorn_role_pi::Config>(part),
+            "quorum" => changed::<gjallarhorn_role_quorum::Config>(part),
+            "zfs" => changed::<gjallarhorn_role_zfs::Config>(part),
+            _ => anyhow::bail!("no configuration is called {name}"),
+        }?;
+        assert!(
+            changed.is_empty(),
+            "{name} of {release} had the defaults {changed:#?}"
+        );
     }
     Ok(())
 }

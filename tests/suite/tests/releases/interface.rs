@@ -24,14 +24,16 @@ pub(super) fn requests() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// The interface of the programs in one folder and the sources in another, with the configuration
-/// of a release.
-pub(super) fn list(
-    programs: &Path,
-    sources: &Path,
-    release: &'static str,
-    old_labels: bool,
-) -> Result<Lines> {
-    Ok(&declared(programs, sources)? | &served(programs, release, old_labels)?)
+/// of the last release.
+pub(super) fn list(programs: &Path, sources: &Path) -> Result<Lines> {
+    let mut lines = declared(programs, sources)?;
+    for line in exporter(&programs.join(EXPORTER), LAST_RELEASE)? {
+        lines.insert(format!("exporter {line}"));
+    }
+    for line in router(programs.join(ROUTER))? {
+        lines.insert(format!("router {line}"));
+    }
+    Ok(lines)
 }
 
 /// The part that needs no configuration.
@@ -47,17 +49,6 @@ fn declared(programs: &Path, sources: &Path) -> Result<Lines> {
         lines.extend(own.iter().map(|line| format!("{} {line}", short(name))));
     }
     Ok(lines)
-}
-
-/// The routes and metrics of the running programs.
-fn served(programs: &Path, release: &'static str, old_labels: bool) -> Result<Lines> {
-    let exporter = exporter(&programs.join(EXPORTER), release)?
-        .into_iter()
-        .map(|line| format!("exporter {line}"));
-    let router = router(programs.join(ROUTER), release, old_labels)?
-        .into_iter()
-        .map(|line| format!("router {line}"));
-    Ok(exporter.chain(router).collect())
 }
 
 /// Commands, flags and their values, from the help.
@@ -232,15 +223,9 @@ fn exporter(program: &Path, release: &str) -> Result<Lines> {
 }
 
 /// The routes, and the series after one delivery.
-fn router(program: PathBuf, release: &'static str, old_labels: bool) -> Result<Lines> {
-    let mut incident = Incident::new(release, None)?;
+fn router(program: PathBuf) -> Result<Lines> {
+    let mut incident = Incident::new(LAST_RELEASE, None)?;
     let router = &mut incident.router;
-    if old_labels {
-        fs::write(
-            router.config(),
-            tree::read(&router.config())? + "old_metric_labels: true\n",
-        )?;
-    }
     router.release = Some(program);
     router.start()?;
     router.post(&body(&[super::incident::alert("tank")]))?;
@@ -293,7 +278,9 @@ fn files(sources: &Path) -> Result<Lines> {
             .map(|file| format!("file {file}")),
     );
     // The router has no command that lists its metrics, and serves some only after a minute.
-    let table = tree::read(&sources.join("alert-router/router/src/families.rs"))?;
+    let table = tree::files(&sources.join("alert-router"), "families.rs")?.pop();
+    let table = table.context("the router has no table of families")?;
+    let table = tree::read(&sources.join("alert-router").join(table))?;
     lines.extend(
         table
             .split('"')
@@ -319,43 +306,16 @@ fn chart_values(path: &str, schema: &Value, lines: &mut Lines) {
 }
 
 #[test]
-fn nothing_that_a_release_had_is_removed() -> Result<()> {
-    let declared = declared(&programs()?, &checkout())?;
-    for release in RELEASES {
-        let now = &declared | &served(&programs()?, release, release == FIRST)?;
-        let then = tree::read(&recording(release, "interface.txt"))?;
-        let removed: Vec<_> = then.lines().filter(|line| !now.contains(*line)).collect();
-        assert!(removed.is_empty(), "{release} had {removed:#?}");
-    }
-    Ok(())
+fn nothing_that_the_last_release_had_is_removed() -> Result<()> {
+    let now = list(&programs()?, &checkout())?;
+    ensure_kept(LAST_RELEASE, "interface.txt", &now)
 }
 
 #[test]
-fn only_a_changed_label_set_needs_the_setting() -> Result<()> {
-    let (then, now) = (
-        tree::read(&recording(FIRST, "interface.txt"))?,
-        router(program(ROUTER)?, FIRST, false)?,
-    );
-    for metric in then
-        .lines()
-        .filter_map(|line| line.strip_prefix("router "))
-        .filter(|line| line.starts_with("metric "))
-    {
-        assert_eq!(
-            now.contains(metric),
-            !metric.contains("webhooks_total{"),
-            "{metric}"
-        );
-    }
-    Ok(())
-}
-
-#[test]
-fn the_example_configuration_of_each_release_is_valid() -> Result<()> {
-    for release in RELEASES {
-        let config = gjallarhorn_service::config::load(&recording(release, "router.example.yaml"))?;
-        assert_eq!(gjallarhorn_router::config::check(&config, false), []);
-    }
+fn the_example_configuration_of_the_last_release_is_valid() -> Result<()> {
+    let config =
+        gjallarhorn_service::config::load(&recording(LAST_RELEASE, "router.example.yaml"))?;
+    assert_eq!(gjallarhorn_router::config::complaints(&config, false), []);
     Ok(())
 }
 

@@ -128,7 +128,14 @@ pub(super) fn restored(release: &'static str, ending: &str) -> Result<(Incident,
 }
 
 /// Runs a test for each release and ending, all at once because they mostly wait.
-pub(super) fn each(test: fn(&'static str, &'static str) -> Result<()>) -> Result<()> {
+fn each(test: fn(&'static str, &'static str) -> Result<()>) -> Result<()> {
+    each_of(&RELEASES, test)
+}
+
+pub(super) fn each_of(
+    releases: &[&'static str],
+    test: fn(&'static str, &'static str) -> Result<()>,
+) -> Result<()> {
     let start = |release| {
         ENDINGS.map(|ending| {
             std::thread::spawn(move || {
@@ -136,10 +143,9 @@ pub(super) fn each(test: fn(&'static str, &'static str) -> Result<()>) -> Result
             })
         })
     };
-    let results: Vec<_> = RELEASES
-        .map(start)
+    let started: Vec<_> = releases.iter().copied().flat_map(start).collect();
+    let results: Vec<_> = started
         .into_iter()
-        .flatten()
         .map(|thread| thread.join().ok())
         .collect();
     results

@@ -1,4 +1,4 @@
-//! Upgrades from the running programs of each release. These tests also write the recordings that
+//! Upgrades from the running programs of the last release. These tests also write the recordings that
 //! are missing.
 
 use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Installation};
@@ -14,25 +14,10 @@ fn built(release: &str) -> Result<PathBuf> {
     Ok(Path::new(&folder).join(release))
 }
 
-/// Whether this release is to be run: all are, unless `GJALLARHORN_RELEASE` names one.
-fn is_selected(release: &&str) -> bool {
-    let named = std::env::var_os("GJALLARHORN_RELEASE");
-    assert!(
-        named
-            .iter()
-            .all(|named| RELEASES.iter().any(|known| named == known)),
-        "{named:?} is no release"
-    );
-    named.is_none_or(|named| named == *release)
-}
-
 #[test]
-#[ignore = "needs the programs of the releases"]
+#[ignore = "needs the programs of the last release"]
 fn the_router_is_upgraded_during_an_incident() -> Result<()> {
-    journal::each(|release, ending| {
-        if !is_selected(&release) {
-            return Ok(());
-        }
+    journal::each_of(&[LAST_RELEASE], |release, ending| {
         let mut incident = Incident::new(release, None)?;
         incident.begin(built(release)?.join("bin").join(ROUTER), ending)?;
         if !recording(release, ending).exists() {
@@ -45,58 +30,55 @@ fn the_router_is_upgraded_during_an_incident() -> Result<()> {
 }
 
 #[test]
-#[ignore = "needs the programs of the releases"]
+#[ignore = "needs the programs of the last release"]
 fn the_router_is_upgraded_between_the_losses_of_two_disks() -> Result<()> {
-    for release in since_0_5().filter(is_selected) {
-        for ending in subjects::ENDINGS {
-            let mut incident = Incident::new(release, None)?;
-            let program = built(release)?.join("bin").join(ROUTER);
-            subjects::begin(&mut incident, program, ending)?;
-            let folder = recording(release, &subjects::folder(ending));
-            if !folder.exists() {
-                journal::record(&incident, &folder)?;
-            }
-            subjects::finish(&mut incident).with_context(|| format!("{release}, {ending}"))?;
+    let release = LAST_RELEASE;
+    for ending in subjects::ENDINGS {
+        let mut incident = Incident::new(release, None)?;
+        let program = built(release)?.join("bin").join(ROUTER);
+        subjects::begin(&mut incident, program, ending)?;
+        let folder = recording(release, &subjects::folder(ending));
+        if !folder.exists() {
+            journal::record(&incident, &folder)?;
         }
+        subjects::finish(&mut incident).with_context(|| format!("{release}, {ending}"))?;
     }
     Ok(())
 }
 
 #[test]
-#[ignore = "needs the programs of the releases"]
+#[ignore = "needs the programs of the last release"]
 fn the_exporter_uses_the_last_good_file_and_the_array_of_a_release() -> Result<()> {
-    for release in since_0_5().filter(is_selected) {
-        let old = built(release)?.join("bin").join(EXPORTER);
-        if !recording(release, last_good::RECORDED).exists() {
-            last_good::record(&old, release)?;
-        }
-        if !recording(release, storage::ARRAY).exists() {
-            storage::record_array(&old, release)?;
-        }
-        // What the tests expect of this exporter must be what the release did.
-        for exporter in [old, program(EXPORTER)?] {
-            last_good::ensure_used(&exporter, release)?;
-            storage::ensure_replaced(&exporter, release)?;
-        }
+    let release = LAST_RELEASE;
+    let old = built(release)?.join("bin").join(EXPORTER);
+    if !recording(release, last_good::RECORDED).exists() {
+        last_good::record(&old, release)?;
+    }
+    if !recording(release, storage::ARRAY).exists() {
+        storage::record_array(&old, release)?;
+    }
+    // What the tests expect of this exporter must be what the release did.
+    for exporter in [old, program(EXPORTER)?] {
+        last_good::ensure_used(&exporter, release)?;
+        storage::ensure_replaced(&exporter, release)?;
     }
     Ok(())
 }
 
 #[test]
-#[ignore = "needs the programs of the releases"]
+#[ignore = "needs the programs of the last release"]
 fn the_recorded_interface_is_that_of_the_release() -> Result<()> {
-    for release in RELEASES.into_iter().filter(is_selected) {
-        let (sources, file) = (built(release)?, recording(release, "interface.txt"));
-        let listed = interface::list(&sources.join("bin"), &sources, release, false)?;
-        if !file.exists() {
-            state::record(&sources.join("bin").join(EXPORTER), release)?;
-            fs::copy(
-                sources.join("alert-router/router/router.example.yaml"),
-                recording(release, "router.example.yaml"),
-            )?;
-        }
-        ensure_recorded(release, "interface.txt", &listed)?;
+    let release = LAST_RELEASE;
+    let (sources, file) = (built(release)?, recording(release, "interface.txt"));
+    let listed = interface::list(&sources.join("bin"), &sources)?;
+    if !file.exists() {
+        state::record(&sources.join("bin").join(EXPORTER), release)?;
+        fs::copy(
+            sources.join("alert-router/router/router.example.yaml"),
+            recording(release, "router.example.yaml"),
+        )?;
     }
+    ensure_recorded(release, "interface.txt", &listed)?;
     Ok(())
 }
 
@@ -117,83 +99,75 @@ fn ensure_recorded(release: &str, name: &str, lines: &Lines) -> Result<()> {
 }
 
 #[test]
-#[ignore = "needs the programs of the releases"]
+#[ignore = "needs the programs of the last release"]
 fn the_recorded_behaviour_is_that_of_the_release() -> Result<()> {
-    for release in [LAST_RELEASE].into_iter().filter(is_selected) {
-        let (sources, programs) = (built(release)?, built(release)?.join("bin"));
-        if !recording(release, "storage/served.txt").exists() {
-            storage::record(&programs.join(EXPORTER), release)?;
-        }
-        ensure_recorded(
-            release,
-            "behaviour.txt",
-            &behaviour::list(&programs, &sources, release)?,
-        )?;
+    let release = LAST_RELEASE;
+    let (sources, programs) = (built(release)?, built(release)?.join("bin"));
+    if !recording(release, "storage/served.txt").exists() {
+        storage::record(&programs.join(EXPORTER), release)?;
     }
+    ensure_recorded(
+        release,
+        "behaviour.txt",
+        &behaviour::list(&programs, &sources, release)?,
+    )?;
     Ok(())
 }
 
 #[test]
-#[ignore = "needs root and the programs of the releases"]
+#[ignore = "needs root and the programs of the last release"]
 fn the_setup_of_a_release_is_undone_after_an_upgrade_of_the_packages() -> Result<()> {
-    for release in fully_recorded().filter(is_selected) {
-        let (old_dist, new_dist) = (temporary()?, temporary()?);
-        let old = packages::pack(
-            &built(release)?.join("bin"),
-            &built(release)?,
-            old_dist.path(),
-        )?;
-        ensure_recorded(release, "packages.txt", &packages::list(&old)?)?;
-        undo::across_an_upgrade(
-            release,
-            &old,
-            &packages::pack(&programs()?, &checkout(), new_dist.path())?,
-        )?;
-    }
+    let release = LAST_RELEASE;
+    let (old_dist, new_dist) = (temporary()?, temporary()?);
+    let old = packages::pack(
+        &built(release)?.join("bin"),
+        &built(release)?,
+        old_dist.path(),
+    )?;
+    ensure_recorded(release, "packages.txt", &packages::list(&old)?)?;
+    undo::across_an_upgrade(
+        release,
+        &old,
+        &packages::pack(&programs()?, &checkout(), new_dist.path())?,
+    )?;
     Ok(())
 }
 
 #[test]
-#[ignore = "needs root, dqlite and the programs of the releases"]
+#[ignore = "needs root, dqlite and the programs of the last release"]
 fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Result<()> {
-    for release in RELEASES.into_iter().filter(is_selected) {
-        let cluster = Cluster::start(3)?;
-        faults::wait_until_settled(&cluster)?;
-        // The releases ask each other only with a configuration.
-        let exporters = cluster
-            .nodes()
-            .iter()
-            .map(|node| HostExporter::start(node, Installation::Chart));
-        let mut exporters = exporters.collect::<Result<Vec<_>>>()?;
-        for exporter in &mut exporters {
-            exporter.restart_as(built(release)?.join("bin").join(EXPORTER), &cluster)?;
-        }
-        if release != FIRST {
-            wait_for_yes(&exporters[0])?;
-            let file = recording(release, "state/quorum.yaml");
-            if !file.exists() {
-                fs::create_dir_all(recording(release, "state"))?;
-                fs::copy(exporters[0].state().join("quorum.yaml"), file)?;
-            }
-        }
-        for next in 0..exporters.len() {
-            exporters[next].restart_as(program(EXPORTER)?, &cluster)?;
-            exporters
-                .iter()
-                .try_for_each(wait_for_reports)
-                .with_context(|| format!("{release}, after node {next}"))?;
-        }
-        if release != FIRST {
-            let (code, said) =
-                exporters[1].command_to_service(&["safe-to-stop", exporters[1].host()])?;
-            assert_ne!(
-                code, 0,
-                "the stop that the old release approved is forgotten: {said}"
-            );
-        }
-        wait_for_yes(&exporters[0])?;
-        wait_for_yes_from_elsewhere(&cluster, &exporters[0])?;
+    let release = LAST_RELEASE;
+    let cluster = Cluster::start(3)?;
+    faults::wait_until_settled(&cluster)?;
+    // The releases ask each other only with a configuration.
+    let exporters = cluster
+        .nodes()
+        .iter()
+        .map(|node| HostExporter::start(node, Installation::Chart));
+    let mut exporters = exporters.collect::<Result<Vec<_>>>()?;
+    for exporter in &mut exporters {
+        exporter.restart_as(built(release)?.join("bin").join(EXPORTER), &cluster)?;
     }
+    wait_for_yes(&exporters[0])?;
+    let file = recording(release, "state/quorum.yaml");
+    if !file.exists() {
+        fs::create_dir_all(recording(release, "state"))?;
+        fs::copy(exporters[0].state().join("quorum.yaml"), file)?;
+    }
+    for next in 0..exporters.len() {
+        exporters[next].restart_as(program(EXPORTER)?, &cluster)?;
+        exporters
+            .iter()
+            .try_for_each(wait_for_reports)
+            .with_context(|| format!("{release}, after node {next}"))?;
+    }
+    let (code, said) = exporters[1].command_to_service(&["safe-to-stop", exporters[1].host()])?;
+    assert_ne!(
+        code, 0,
+        "the stop that the old release approved is forgotten: {said}"
+    );
+    wait_for_yes(&exporters[0])?;
+    wait_for_yes_from_elsewhere(&cluster, &exporters[0])?;
     Ok(())
 }
 

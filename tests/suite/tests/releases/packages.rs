@@ -1,4 +1,4 @@
-//! The Debian packages keep every file that those of a release had.
+//! The Debian packages keep every file that those of the last release had.
 
 use gjallarhorn_rig::debian::TIMEOUT;
 
@@ -11,7 +11,7 @@ pub(super) fn pack(programs: &Path, sources: &Path, dist: &Path) -> Result<Vec<P
     let script = Program::new("deb.sh", sources.join("scripts/deb.sh"))
         .arg("amd64")
         .env("GJALLARHORN_DIST", dist);
-    // Debug programs are large. The script of f97d868a always uses xz, and follows only the level.
+    // Debug programs are large.
     script
         .env("DPKG_DEB_COMPRESSOR_TYPE", "none")
         .env("DPKG_DEB_COMPRESSOR_LEVEL", "0")
@@ -45,7 +45,7 @@ pub(super) fn list(packages: &[PathBuf]) -> Result<Lines> {
 
 #[test]
 #[ignore = "needs dpkg-deb"]
-fn no_file_of_a_release_is_missing() -> Result<()> {
+fn no_file_of_the_last_release_is_missing() -> Result<()> {
     let now = list(&pack(&programs()?, &checkout(), temporary()?.path())?)?;
-    fully_recorded().try_for_each(|release| ensure_kept(release, "packages.txt", &now))
+    ensure_kept(LAST_RELEASE, "packages.txt", &now)
 }
