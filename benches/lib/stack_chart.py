@@ -82,7 +82,7 @@ def our_selectors() -> set[Selector]:
     """Those of Gjallarhorn's rules, dashboards and router."""
     rules = [TOP / "rules/foreign-families.yaml", *(file for part in ("essential", "house", "optional") for file in rule_files(part))]
     parsed = [documents(file.read_text()) for file in rules] + [json.loads(file.read_text()) for file in TOP.glob("dashboards/*.json")]
-    code = [urllib.parse.unquote(file.read_text()).replace('\\"', '"') for file in TOP.glob("alert-router/router/src/**/*.rs")]
+    code = [urllib.parse.unquote(file.read_text()).replace('\\"', '"') for file in TOP.glob("alert-router/*/src/**/*.rs")]
     return selectors([*strings(parsed), *(line for text in code for line in text.splitlines())])
 
 

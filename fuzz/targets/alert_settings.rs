@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use gjallarhorn_router::alerts::{Source, list};
+use gjallarhorn_install::alerts::{Source, list};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     if let Ok(source) = Source::parse(text) {

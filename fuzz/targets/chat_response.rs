@@ -3,12 +3,12 @@
 
 #![no_main]
 
+use gjallarhorn_daemon::api::prometheus::{self, Range};
+use gjallarhorn_daemon::journal::rows::outcome_words;
+use gjallarhorn_daemon::targets::discord::reactions::ReadMessage;
+use gjallarhorn_daemon::targets::slack::response::{self as slack, MessageId};
+use gjallarhorn_daemon::targets::telegram::response::{self as telegram, Reply};
 use gjallarhorn_engine::Outcome;
-use gjallarhorn_router::api::prometheus::{self, Range};
-use gjallarhorn_router::journal::rows::outcome_words;
-use gjallarhorn_router::targets::discord::reactions::ReadMessage;
-use gjallarhorn_router::targets::slack::response::{self as slack, MessageId};
-use gjallarhorn_router::targets::telegram::response::{self as telegram, Reply};
 
 const KEY: &str = "planted-key";
 

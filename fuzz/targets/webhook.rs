@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use gjallarhorn_engine::render::DiscordMessage;
+use gjallarhorn_engine::DiscordMessage;
 use gjallarhorn_engine::webhook::{Limits, parse};
 use gjallarhorn_engine::{Timestamp, preview};
 

@@ -1,12 +1,16 @@
-//! The alerts of this release.
+//! The alerts of this release. The pages read their numbers, and the installer sets them.
 
 use std::sync::LazyLock;
 
 use anyhow::{Result, anyhow};
 use gjallarhorn_rules::catalogue::Catalogue;
 
+/// The label that every alert of these rule files has, so that a route of Alertmanager can tell
+/// them from those of others.
+pub const LABEL: (&str, &str) = ("rules", "gjallarhorn");
+
 static CATALOGUE: LazyLock<Result<Catalogue>> =
-    LazyLock::new(|| Catalogue::parse(include_str!("../../../../rules/catalogue.yaml")));
+    LazyLock::new(|| Catalogue::parse(include_str!("../../../rules/catalogue.yaml")));
 
 /// All alerts, and what can be set for each.
 ///

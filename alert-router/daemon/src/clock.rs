@@ -55,7 +55,7 @@ impl Clock {
 
     /// The monotonic time, for timeouts.
     #[must_use]
-    pub fn monotonic(&self) -> Duration {
+    pub(crate) fn monotonic(&self) -> Duration {
         Reading::now().monotonic
     }
 
@@ -68,7 +68,7 @@ impl Clock {
     /// By how many milliseconds the machine's clock was set, if it was and [`Clock::follow`] has
     /// not been called since.
     #[must_use]
-    pub fn jump(&self) -> Option<i64> {
+    pub(crate) fn jump(&self) -> Option<i64> {
         self.jump_at(Reading::now())
     }
 
@@ -102,7 +102,7 @@ impl Clock {
 }
 
 /// The machine's time, for what runs without a [`Clock`].
-pub(crate) fn machine_time() -> Timestamp {
+pub fn machine_time() -> Timestamp {
     Timestamp(ms(Reading::now().unix))
 }
 

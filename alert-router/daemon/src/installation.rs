@@ -17,7 +17,7 @@ const VARIABLE: &str = "GJALLARHORN_COMMANDS";
     clippy::disallowed_methods,
     reason = "read once, and the same for the whole process"
 )]
-pub(crate) static COMMANDS: LazyLock<Commands> = LazyLock::new(|| {
+pub static COMMANDS: LazyLock<Commands> = LazyLock::new(|| {
     let Ok(json) = std::env::var(VARIABLE) else {
         return Commands::default();
     };

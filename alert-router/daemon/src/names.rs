@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-pub(crate) use gjallarhorn_text::host::{bare, is_ip, short, without_port};
+pub use gjallarhorn_text::host::{bare, is_ip, short, without_port};
 use url::Url;
 
 /// The sender of a webhook whose path names none.
@@ -39,12 +39,12 @@ pub fn is_this_machine(host: &str) -> bool {
 }
 
 /// What follows the last colon of `HOST:PORT` or `:PORT`. A text without a colon stays whole.
-pub(crate) fn port_of(address: &str) -> &str {
+pub fn port_of(address: &str) -> &str {
     address.rsplit_once(':').map_or(address, |(_, port)| port)
 }
 
 /// `HOST:PORT` at which this machine reaches a server of its own that listens on `host`.
-pub(crate) fn local_address(host: &str, port: &str) -> String {
+pub fn local_address(host: &str, port: &str) -> String {
     // These mean every address, and are not one to connect to.
     if matches!(host, "" | "0.0.0.0" | "[::]") {
         return format!("127.0.0.1:{port}");
@@ -53,12 +53,12 @@ pub(crate) fn local_address(host: &str, port: &str) -> String {
 }
 
 /// The host of a URL. An IPv6 address keeps its brackets.
-pub(crate) fn host_of(url: &str) -> Option<String> {
+pub fn host_of(url: &str) -> Option<String> {
     Some(Url::parse(url).ok()?.host_str()?.to_owned())
 }
 
 /// `HOST:PORT` of a URL.
-pub(crate) fn address(url: &str) -> Option<String> {
+pub fn address(url: &str) -> Option<String> {
     Some(format!(
         "{}:{}",
         host_of(url)?,
@@ -67,7 +67,7 @@ pub(crate) fn address(url: &str) -> Option<String> {
 }
 
 /// The name of this machine, without its domain.
-pub(crate) fn hostname() -> String {
+pub fn hostname() -> String {
     let name = nix::unistd::gethostname()
         .ok()
         .and_then(|name| name.into_string().ok())

@@ -11,12 +11,12 @@ use gjallarhorn_service::lock;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
-use crate::arrivals::{Arrivals, Report};
 use crate::clock::Clock;
+use crate::endpoint::arrivals::{Arrivals, Report};
 use crate::journal::load::StoredRateLimit;
 use crate::metrics::Metrics;
 use crate::names::is_name;
-use crate::previews::Messages;
+use crate::targets::preview::messages::Messages;
 
 /// How old the last question to the partner may be when a notification is sent. A router that was
 /// frozen for longer asks first, because the partner may have taken over.
@@ -180,7 +180,7 @@ impl Shared {
 
     /// Whether this router should use a target now for something other than notifications. A
     /// standby leaves that to the primary.
-    pub(crate) fn may_use(&self, target: &TargetName) -> bool {
+    pub fn may_use(&self, target: &TargetName) -> bool {
         let is_due = matches!(self.next(target, false), Next::Notification(_));
         let (partner, engine) = (self.partner(), self.engine());
         let is_busy = is_due
@@ -197,7 +197,7 @@ impl Shared {
     }
 
     /// The targets of the weekly report.
-    pub(crate) fn weekly_report(&self) -> MutexGuard<'_, Vec<TargetName>> {
+    pub fn weekly_report(&self) -> MutexGuard<'_, Vec<TargetName>> {
         lock(&self.weekly_report)
     }
 
@@ -218,7 +218,7 @@ impl Shared {
     }
 
     /// The engine has changed up to event `seq`.
-    pub fn announce(&self, seq: u64) {
+    pub(crate) fn announce(&self, seq: u64) {
         self.changes.fetch_add(1, Ordering::Relaxed);
         self.changed.send_replace(seq);
     }
@@ -230,7 +230,7 @@ impl Shared {
     }
 
     /// Lets the workers look again, although the engine has not changed.
-    pub fn wake_workers(&self) {
+    pub(crate) fn wake_workers(&self) {
         self.changed.send_modify(|_| {});
     }
 
@@ -241,7 +241,7 @@ impl Shared {
     }
 
     /// Changes the state of the journal; only the event loop does.
-    pub fn set_journal(&self, change: impl FnOnce(&mut JournalState)) {
+    pub(crate) fn set_journal(&self, change: impl FnOnce(&mut JournalState)) {
         change(&mut lock(&self.journal));
     }
 }

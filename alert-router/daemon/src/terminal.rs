@@ -18,7 +18,7 @@ pub fn print(text: &str) {
 ///
 /// # Errors
 /// Standard input has ended.
-pub(crate) fn ask(question: &str, usual: &str) -> Result<String> {
+pub fn ask(question: &str, usual: &str) -> Result<String> {
     let shown = if usual.is_empty() { "none" } else { usual };
     prompt(&format!("{question} [{shown}]: "))?;
     let answer = line()?;
@@ -33,7 +33,7 @@ pub(crate) fn ask(question: &str, usual: &str) -> Result<String> {
 ///
 /// # Errors
 /// Standard input has ended, or the terminal cannot be kept from showing the secret.
-pub(crate) fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> {
+pub fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> {
     let hidden = Hidden::begin()?;
     prompt(&format!("{question} (not shown) [{usual}]: "))?;
     let answer = line();
@@ -50,7 +50,7 @@ pub(crate) fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> 
 ///
 /// # Errors
 /// Standard input has ended.
-pub(crate) fn ask_yes(question: &str, usual: bool) -> Result<bool> {
+pub fn ask_yes(question: &str, usual: bool) -> Result<bool> {
     loop {
         prompt(&format!(
             "{question} [{}]: ",

@@ -5,7 +5,7 @@ const MAX_SHOWN: usize = 200;
 
 /// At most `longest` characters of `text`. Control characters are left out, because they could
 /// forge a log line or change a terminal.
-pub(crate) fn printable(text: &str, longest: usize) -> String {
+pub fn printable(text: &str, longest: usize) -> String {
     text.chars()
         .filter(|letter| !letter.is_control())
         .take(longest)
@@ -13,12 +13,12 @@ pub(crate) fn printable(text: &str, longest: usize) -> String {
 }
 
 /// A text of a server, fit for a terminal or a log line.
-pub(crate) fn shown(text: &str) -> String {
+pub fn shown(text: &str) -> String {
     printable(text, MAX_SHOWN)
 }
 
 /// The first `count` names in one line, and how many more there are.
-pub(crate) fn first_names(names: impl Iterator<Item = String>, count: usize) -> String {
+pub fn first_names(names: impl Iterator<Item = String>, count: usize) -> String {
     let all: Vec<String> = names.collect();
     if all.len() <= count {
         return all.join(", ");
@@ -27,7 +27,7 @@ pub(crate) fn first_names(names: impl Iterator<Item = String>, count: usize) -> 
 }
 
 /// `node swap on`, of `NodeSwapOn`.
-pub(crate) fn spaced(name: &str) -> String {
+pub fn spaced(name: &str) -> String {
     let mut words = String::new();
     let mut is_in_word = false;
     for letter in name.chars() {

@@ -15,12 +15,12 @@ pub fn local(at_ms: i64) -> String {
 }
 
 /// `08:12`, local.
-pub(crate) fn time_of_day(at: &Timestamp) -> String {
+pub fn time_of_day(at: &Timestamp) -> String {
     formatted(at.0, "%H:%M")
 }
 
 /// `08:12` on the day of `now`, otherwise `Tue 3 Dec 08:12`.
-pub(crate) fn day_and_time(at: &Timestamp, now: &Timestamp) -> String {
+pub fn day_and_time(at: &Timestamp, now: &Timestamp) -> String {
     formatted(
         at.0,
         if formatted(at.0, "%F") == formatted(now.0, "%F") {
@@ -85,6 +85,12 @@ pub fn span(ms: i64) -> String {
     } else {
         gjallarhorn_text::duration::rounded(ms.unsigned_abs() / 1000)
     }
+}
+
+/// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.
+#[must_use]
+pub fn ago(duration: std::time::Duration) -> String {
+    span(crate::clock::ms(duration))
 }
 
 #[cfg(test)]

@@ -90,7 +90,8 @@
 //! `webhook` parses the body, `labels` finds what an alert is about, and `policy` routes it.
 //! `state` is the data and `apply` changes it. `plan` decides what a target is sent next.
 //! `describe` describes alerts in plain text, `render` makes the messages for Discord and mail.
-//! `partner` compares the state with that of a second router.
+//! `partner` compares the state with that of a second router. `old_journals` reads what earlier
+//! releases have stored. A new event is a variant in `event`; the compiler asks for its handler.
 
 mod apply;
 mod chain;
@@ -103,20 +104,20 @@ pub mod event;
 mod fault;
 mod labels;
 mod names;
-pub mod notification;
+mod notification;
 mod old_journals;
 mod partner;
 mod partner_news;
-pub mod plan;
-pub mod policy;
+mod plan;
+mod policy;
 mod preview;
 mod reaction;
-pub mod render;
+mod render;
 mod scrape;
 mod state;
 mod text;
 mod time;
-pub mod webhook;
+mod webhook;
 
 pub use chain::{ChainBreak, is_our_watchdog};
 pub use commands::Commands;

@@ -4,15 +4,14 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
 use gjallarhorn_client::{Client, Method, Request, Settings};
+use gjallarhorn_daemon::access::key::Key;
+use gjallarhorn_daemon::access::{LOCAL_HEADER, local_proof};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::endpoint::SENDERS_PATH;
+use gjallarhorn_daemon::endpoint::arrivals::Report;
+use gjallarhorn_daemon::endpoint::auth::Authentication;
+use gjallarhorn_daemon::secrets::Credentials;
 use gjallarhorn_service::http::WebConfig;
-
-use crate::arrivals::Report;
-use crate::auth::Authentication;
-use crate::config::file::Config;
-use crate::endpoint::SENDERS_PATH;
-use crate::pages::access::{LOCAL_HEADER, local_proof};
-use crate::pages::signed::Key;
-use crate::secrets::Credentials;
 
 /// The URL of the router on this machine, and a client for it. With TLS, the client accepts only
 /// the certificate that the router uses.
@@ -44,7 +43,7 @@ pub(crate) fn client(web_config: Option<&Path>, config: &Config) -> Result<(Clie
 ///
 /// # Errors
 /// The token cannot be read, the router does not answer, or it refuses the request.
-pub(crate) async fn answer(
+pub async fn answer(
     web_config: Option<&Path>,
     config: &Config,
     method: Method,

@@ -4,25 +4,26 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use gjallarhorn_client::Method;
+use gjallarhorn_daemon::config::source::Content;
+use gjallarhorn_daemon::config::{Config, last_good};
+use gjallarhorn_daemon::control::running::{PATH, Running};
+use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::environment;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::cli::Options;
-use super::{local, report, serve, system};
-use crate::config::file::Config;
-use crate::installation::COMMANDS;
-use crate::serve::last_good;
-use crate::serve::reload::Content;
-use crate::serve::running::{PATH, Running};
+use crate::flags::Options;
+use crate::local;
+use crate::outcome::report;
+use crate::stack::system;
 
 /// How many seconds a router may take from a reload to its new configuration.
 const SWITCH: u64 = 15;
 
 /// What the running router says about its configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub enum Verdict {
     Same,
     Other,
     /// The file no longer reaches anybody, so the router refuses it.
@@ -35,7 +36,7 @@ pub(super) enum Verdict {
 
 impl Verdict {
     /// Why the file says nothing about the alerts that the running router gets.
-    pub(super) fn mistake(self) -> Option<String> {
+    pub fn mistake(self) -> Option<String> {
         let what = match self {
             Verdict::Other => "the running router has another configuration than the file",
             Verdict::Damaged => {
@@ -56,16 +57,16 @@ impl Verdict {
 
 /// The configuration by which the running router is reached. The file may have another address or
 /// token by now.
-pub(super) fn last_config(options: &Options) -> Option<Config> {
-    last_good::load(&serve::source(options)).map(|content| content.config)
+pub fn last_config(options: &Options) -> Option<Config> {
+    last_good::load(&options.source()).map(|content| content.config)
 }
 
 /// Asks the router on this machine. Blocks.
-pub(super) fn compare(options: &Options) -> Verdict {
-    let Ok(file) = serve::source(options).content() else {
+pub fn compare(options: &Options) -> Verdict {
+    let Ok(file) = options.source().content() else {
         return Verdict::Unknown;
     };
-    if last_good::lost_targets(&serve::source(options), &file.config).is_some() {
+    if last_good::lost_targets(&options.source(), &file.config).is_some() {
         return Verdict::Damaged;
     }
     let mut configs = last_config(options)
@@ -86,12 +87,13 @@ fn ask(options: &Options, config: &Config) -> Result<Running> {
 }
 
 /// `reload`: lets the running router read its files again, and fails if it refuses them.
-pub(super) fn reload(options: &Options) -> ExitCode {
+pub fn reload(options: &Options) -> ExitCode {
     report(reload_and_wait(options).map(|()| "the router runs with the file\n".to_owned()))
 }
 
 fn reload_and_wait(options: &Options) -> Result<()> {
-    let file: Result<Content> = serve::source(options)
+    let file: Result<Content> = options
+        .source()
         .content()
         .map_err(anyhow::Error::from_boxed);
     let named = file.as_ref().ok().map(|file| file.config.clone());

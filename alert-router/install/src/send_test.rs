@@ -6,20 +6,20 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_daemon::clock::machine_time;
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::config::{Config, for_engine};
+use gjallarhorn_daemon::installation::COMMANDS;
+use gjallarhorn_daemon::targets::TestMessage;
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_daemon::time;
 use gjallarhorn_engine::{Labels, Limits, Severity, parse, preview};
 use gjallarhorn_service::runtime;
 use serde_json::json;
 
-use super::cli::Options;
-use super::running::Verdict;
-use super::{FAILED, WRONG, complain, print, read_config, running, serve};
-use crate::clock::machine_time;
-use crate::config::file::Config;
-use crate::config::for_engine;
-use crate::installation::COMMANDS;
-use crate::serve::reload::DEFAULT_FILE;
-use crate::targets::TestMessage;
-use crate::time;
+use crate::flags::Options;
+use crate::outcome::{FAILED, WRONG, complain, read_config};
+use crate::running::{self, Verdict};
 
 /// Between two messages: well inside Discord's five in two seconds, and apart for the ear.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -33,7 +33,7 @@ are active on a desktop.
 /// Sends the tests.
 #[must_use]
 pub fn run(options: &Options, targets: &[String]) -> ExitCode {
-    let source = serve::source(options);
+    let source = options.source();
     let Some(config) = read_config(&source) else {
         return WRONG.into();
     };

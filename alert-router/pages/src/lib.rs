@@ -1,50 +1,47 @@
-//! The router's HTML pages, for phones and small displays (800×480). They load nothing, and only
-//! the wall page has a script.
+//! What the router shows to a person: its HTML pages, the graphs of alerts, and the weekly report.
 //!
-//! Each module fills the template of its name, which escapes every value. `safe` is only for markup
-//! of this program.
+//! Start at `site.rs`, which lists every route. A page is a module and the askama template beside
+//! it: `status` is `/`, and `wall`, `alert`, `history`, `runbooks`, `preview` and `login` are named
+//! after their paths. `mute` has the pages with a button that keeps an alert quiet. `frame` is what
+//! all pages share, and `facts` what several of them and the `weekly` report say.
 //!
-//! They link to each other by paths that begin with `/`. The server puts the path of `external_url`
+//! The pages are for phones and small displays (800×480). They load nothing, and only the wall has
+//! a script. A template escapes every value; `safe` is only for markup of this program. Pages link
+//! to each other by paths that begin with `/`, and the server puts the path of `external_url`
 //! before these.
+//!
+//! The runbooks and the procedures of the manual are compiled into this crate, and no other.
 
-pub mod access;
-pub mod actions;
-pub mod alert;
-pub mod close;
-pub mod history;
-pub mod hosts;
-pub mod login;
-pub mod maintenance;
-pub(crate) mod muted;
-mod notice;
-pub(crate) mod overview;
-pub mod problems;
-pub(crate) mod read_back;
-pub mod runbooks;
-mod senders;
-pub mod signed;
-pub(crate) mod silences;
-pub mod status;
+mod alert;
+mod facts;
+mod frame;
+pub mod graph;
+mod history;
+mod login;
+mod mute;
+mod preview;
+mod runbooks;
+mod site;
+mod status;
 pub mod wall;
-pub(crate) mod without_backup;
+mod weekly;
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
-use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
-use url::form_urlencoded;
+use gjallarhorn_daemon::access::Access;
+use gjallarhorn_daemon::event_loop::EventSender;
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_service::http::{Answer, Head, HeaderValue, header};
 
-use crate::event_loop::EventSender;
-use crate::shared::Shared;
-use access::Access;
-use hosts::Hosts;
+use frame::frame;
+use mute::hosts::Hosts;
 use wall::prometheus::Prometheus;
 
-pub use crate::frame::{AGAIN, ago, frame};
+pub use site::make;
 
 /// What the pages and commands need that mute alerts.
 #[derive(Debug)]
-pub struct Controls {
+pub(crate) struct Controls {
     /// Who may use them.
     pub access: Arc<Access>,
     /// The engine.
@@ -57,24 +54,9 @@ pub struct Controls {
 
 impl Controls {
     /// The hosts that are known.
-    pub async fn hosts(&self) -> Hosts {
+    pub(crate) async fn hosts(&self) -> Hosts {
         Hosts::known(&self.shared, self.prometheus.as_ref().as_ref()).await
     }
-}
-
-/// Sends the browser on to another path.
-fn redirect(path: &str) -> Answer {
-    Answer::text(303, "").with(
-        header::LOCATION,
-        path.try_into().unwrap_or(HeaderValue::from_static("/")),
-    )
-}
-
-/// A field of a form.
-fn field<'a>(request: &'a Request, name: &str) -> Option<Cow<'a, str>> {
-    form_urlencoded::parse(&request.body)
-        .find(|(key, _)| key == name)
-        .map(|(_, value)| value)
 }
 
 /// The refresh of a page that was opened on the display on the wall, which returns to the alerts by
@@ -85,7 +67,7 @@ fn back_to_wall(head: &Head) -> Option<&'static str> {
 
 /// The answer that carries a page.
 #[must_use]
-pub fn answer(page: String) -> Answer {
+pub(crate) fn answer(page: String) -> Answer {
     const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-src 'self'; base-uri 'none'; \
                           form-action 'none'; frame-ancestors 'none'";
     with_policy(200, page, POLICY)
@@ -97,4 +79,17 @@ fn with_policy(status: u16, html: String, policy: &'static str) -> Answer {
         header::CONTENT_SECURITY_POLICY,
         HeaderValue::from_static(policy),
     )
+}
+
+/// A page with a form, which the other pages may not have.
+#[must_use]
+pub(crate) fn answer_with_form(
+    status: u16,
+    title: &str,
+    here: &str,
+    refresh: Option<&str>,
+    body: &str,
+) -> Answer {
+    const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+    with_policy(status, frame(title, here, refresh, body), POLICY)
 }

@@ -1,38 +1,11 @@
-//! The alert router: webhook in, durable journal, Discord and email out.
+//! The program `gjallarhorn-router`: its command line, and `serve`, which joins daemon and pages.
 //!
-//! The path of an alert: [`endpoint`] receives a webhook, the [`event_loop`] has the [`journal`]
-//! write it and applies it to the engine, and then the sender gets its 200. The engine (a crate of
-//! its own) decides what each target should be sent. A [`worker`] sends it through the transport of
-//! its target ([`targets`]), and the outcome comes back as an event. [`serve`] puts the parts
-//! together, [`verbs`] is the command line.
+//! A verb is a variant of `Command` in `cli`. The compiler then asks for its line in `verbs`. This
+//! crate is rebuilt after every change to another one, so keep it small.
 
-pub mod alerts;
-pub mod api;
-pub mod arrivals;
-pub mod auth;
-pub mod clock;
-pub mod config;
-pub mod endpoint;
-pub mod event_loop;
-pub mod families;
-mod frame;
-pub mod graph;
-mod installation;
-pub mod journal;
-pub mod ledger;
-pub mod metrics;
-mod names;
-mod old_journals;
-pub mod pages;
-pub mod partner;
-pub mod previews;
-pub mod replay;
-pub mod secrets;
-pub mod serve;
-pub mod shared;
-pub mod targets;
-mod terminal;
-mod text;
-pub mod time;
+mod cli;
+mod serve;
 pub mod verbs;
-pub mod worker;
+
+pub use cli::command;
+pub use verbs::run_matches;

@@ -2,8 +2,8 @@
 
 use std::process::ExitCode;
 
-use gjallarhorn_router::verbs::{self, cli};
+use gjallarhorn_router::{command, run_matches};
 
 fn main() -> ExitCode {
-    verbs::run_matches(&cli::command().get_matches()).unwrap_or_else(|error| error.exit())
+    run_matches(&command().get_matches()).unwrap_or_else(|error| error.exit())
 }

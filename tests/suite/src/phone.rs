@@ -7,14 +7,14 @@ use std::sync::OnceLock;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use gjallarhorn_daemon::config::{Config, for_engine};
+use gjallarhorn_daemon::time::rfc3339;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
     DeliveryId, Engine, Labels, Limits, Next, Outcome, Policy, Reaction, ReactionChange, Scrape,
     Severity, TargetName, Timestamp, Webhook, Zone,
 };
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_router::config::{Config, for_engine};
-use gjallarhorn_router::time::rfc3339;
 use gjallarhorn_service::config::parse;
 use serde_json::Value;
 

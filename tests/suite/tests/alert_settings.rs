@@ -14,10 +14,11 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use gjallarhorn_daemon::catalogue::LABEL;
+use gjallarhorn_install::alerts::Source;
 use gjallarhorn_rig::chain::peer;
 use gjallarhorn_rig::place::{checkout, temporary};
 use gjallarhorn_rig::process::Program;
-use gjallarhorn_router::alerts::{LABEL, Source};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 

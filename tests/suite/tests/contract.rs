@@ -10,13 +10,13 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::inhibit_rules;
+use gjallarhorn_daemon::targets::discord::request;
 use gjallarhorn_engine::Preview;
+use gjallarhorn_pages::wall::tiles as wall;
 use gjallarhorn_rig::discord::{Limits, Peer, Rate};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_router::config::inhibit_rules;
-use gjallarhorn_router::pages::wall::tiles as wall;
-use gjallarhorn_router::targets::discord::request;
 use gjallarhorn_suite::contract::known_metrics::KnownMetrics;
 use gjallarhorn_suite::contract::rules::Alert;
 use gjallarhorn_suite::contract::{alerts, inhibitions, joins, line, rule_tests, rules};

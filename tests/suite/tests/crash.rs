@@ -11,13 +11,13 @@ use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_daemon::ledger::history;
 use gjallarhorn_rig::chain::{Alertmanager, Router};
 use gjallarhorn_rig::dice::Dice;
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::temporary;
 use gjallarhorn_rig::wait::{unix_now, until};
-use gjallarhorn_router::ledger::history;
 use gjallarhorn_suite::webhook::body;
 use serde_json::{Value, json};
 

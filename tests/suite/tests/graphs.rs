@@ -5,13 +5,13 @@ use std::net::TcpListener;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_engine::GraphSubject;
+use gjallarhorn_pages::graph::charts::{CHARTS, find};
 use gjallarhorn_rig::chain::{Prometheus, Router, Wiring};
 use gjallarhorn_rig::chat::{Fault, PERSON, Service};
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::smtp::Scripted;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
-use gjallarhorn_router::graph::charts::{CHARTS, find};
 use gjallarhorn_suite::contract::known_metrics::KnownMetrics;
 use gjallarhorn_suite::webhook::{Alert, body};
 

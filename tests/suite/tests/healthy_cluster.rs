@@ -4,9 +4,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Result;
+use gjallarhorn_install::alerts::Source;
 use gjallarhorn_rig::chain::peer;
 use gjallarhorn_rig::place::{checkout, temporary};
-use gjallarhorn_router::alerts::Source;
 use gjallarhorn_suite::healthy_cluster;
 
 /// Ten thousand evaluations of all rules take about an hour of CPU time.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_suite::house::{Graph, architecture, commands, links};
 use gjallarhorn_suite::tree;
@@ -11,6 +11,23 @@ use gjallarhorn_suite::tree;
 #[test]
 fn crates_have_only_allowed_dependencies() -> Result<()> {
     assert_eq!(Graph::of_checkout()?.forbidden_dependencies(), [""; 0]);
+    Ok(())
+}
+
+/// A change to a page then rebuilds neither the daemon nor the installer.
+#[test]
+fn the_daemon_depends_on_neither_pages_nor_installer() -> Result<()> {
+    let graph = Graph::of_checkout()?;
+    for (from, to) in [
+        ("gjallarhorn-daemon", "gjallarhorn-pages"),
+        ("gjallarhorn-daemon", "gjallarhorn-install"),
+        ("gjallarhorn-install", "gjallarhorn-pages"),
+    ] {
+        let package = |name| graph.packages.iter().find(|one| one.name == name);
+        let (from, to) = package(from).zip(package(to)).context("no such crate")?;
+        let is_used = from.uses.contains(&to.name) || from.tests_use.contains(&to.name);
+        ensure!(!is_used, "{} must not use {}", from.name, to.name);
+    }
     Ok(())
 }
 

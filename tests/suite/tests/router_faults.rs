@@ -8,13 +8,13 @@
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_daemon::time::rfc3339;
 use gjallarhorn_rig::chain::{Alertmanager, Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::{free_port, temporary};
 use gjallarhorn_rig::smtp::Scripted;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
-use gjallarhorn_router::time::rfc3339;
 use serde_json::json;
 
 use crate::actions::webhook;

@@ -4,17 +4,18 @@
 //! button on its page does.
 
 use std::path::Path;
+use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
-use gjallarhorn_engine::Timestamp;
+use gjallarhorn_engine::{ActionLinks, Timestamp};
 use gjallarhorn_service::bounded;
-use gjallarhorn_service::http::Answer;
 use gjallarhorn_service::whole_file::{self, Access};
 use ring::hmac::{self, HMAC_SHA256};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use subtle::ConstantTimeEq as _;
 
-use super::frame;
+/// The path of the signed links; what was signed and the signature follow.
+pub const ACTIONS_PATH: &str = "/act";
 
 /// The file with the key, in the state folder.
 const KEY_FILE: &str = "link-key";
@@ -71,11 +72,15 @@ impl Key {
     }
 }
 
-/// A page with a form, which the other pages may not have.
+/// How the engine makes the links; `external_url` is where phones reach the router.
 #[must_use]
-pub fn answer(status: u16, title: &str, here: &str, refresh: Option<&str>, body: &str) -> Answer {
-    const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-    super::with_policy(status, frame(title, here, refresh, body), POLICY)
+pub fn links(key: Key, external_url: &str, can_silence: bool) -> ActionLinks {
+    let url = format!("{}{ACTIONS_PATH}", external_url.trim_end_matches('/'));
+    ActionLinks {
+        url,
+        can_silence,
+        sign: Arc::new(move |path| key.sign(path)),
+    }
 }
 
 #[cfg(test)]

@@ -4,25 +4,28 @@
 //! |---|---|
 //! | a sender or a script | the token of the webhooks |
 //! | a command on the router's machine | the same, or that it can read the key in the state folder |
-//! | the reader of a message | its [`signed`](super::signed) link, which no page shows |
-//! | a browser | the cookie that [`login`](super::login) gives it |
+//! | the reader of a message | its signed link ([`key`]), which no page shows |
+//! | a browser | the cookie that the page `/login` gives it |
 //!
 //! With `login: false` a browser needs no proof.
 
+pub mod key;
+
+use std::borrow::Cow;
 use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
 use subtle::ConstantTimeEq as _;
+use url::form_urlencoded;
 
-use super::signed::Key;
-use super::{field, redirect};
-use crate::auth::Authentication;
+use crate::access::key::Key;
+use crate::endpoint::auth::Authentication;
 use crate::shared::Shared;
 
 /// Where a browser logs in.
-pub(super) const LOGIN_PATH: &str = "/login";
+pub const LOGIN_PATH: &str = "/login";
 const COOKIE: &str = "gjallarhorn_login";
 /// How long a login lasts: the most that Chromium allows a cookie.
 const LOGIN: Duration = Duration::from_secs(400 * 86_400);
@@ -65,7 +68,7 @@ impl Access {
     }
 
     /// [`Access::command`] as the guard of a route.
-    pub(crate) fn guard(self: &Arc<Self>) -> impl Fn(&Head) -> Result<(), Answer> + use<> {
+    pub fn guard(self: &Arc<Self>) -> impl Fn(&Head) -> Result<(), Answer> + use<> {
         let access = self.clone();
         move |head| access.command(head)
     }
@@ -101,7 +104,7 @@ impl Access {
     }
 
     /// The value of `Set-Cookie` that logs a browser in.
-    pub(super) fn cookie(&self, head: &Head) -> Option<HeaderValue> {
+    pub fn cookie(&self, head: &Head) -> Option<HeaderValue> {
         let (value, prefix, seconds) = (
             self.ticket("login", LOGIN),
             self.shared.prefix(),
@@ -121,7 +124,7 @@ impl Access {
 
     /// The hidden field of a form. It keeps the pages of other sites from pressing the button: over
     /// plain HTTP, browsers do not say where a request comes from.
-    pub(super) fn form_ticket(&self) -> String {
+    pub fn form_ticket(&self) -> String {
         self.ticket("form", FORM)
     }
 
@@ -158,4 +161,19 @@ impl Access {
 #[must_use]
 pub fn local_proof(key: &Key) -> String {
     key.sign("local")
+}
+
+/// Sends the browser on to another path.
+pub fn redirect(path: &str) -> Answer {
+    Answer::text(303, "").with(
+        header::LOCATION,
+        path.try_into().unwrap_or(HeaderValue::from_static("/")),
+    )
+}
+
+/// A field of a form.
+pub fn field<'a>(request: &'a Request, name: &str) -> Option<Cow<'a, str>> {
+    form_urlencoded::parse(&request.body)
+        .find(|(key, _)| key == name)
+        .map(|(_, value)| value)
 }

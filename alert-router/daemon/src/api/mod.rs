@@ -2,10 +2,12 @@
 //! the certificate that it needs.
 //!
 //! These servers belong to the cluster, so they are never asked through a proxy.
+//!
+//! `prometheus` and `alertmanager` have the paths of each. Commands read through `reading`.
 
 pub mod alertmanager;
 pub mod prometheus;
-pub(crate) mod prometheus_pages;
+pub mod prometheus_pages;
 mod reading;
 
 use std::sync::Arc;
@@ -17,7 +19,7 @@ use serde::de::DeserializeOwned;
 
 use crate::config::Access;
 use crate::secrets::{Credentials, Secrets};
-pub(crate) use reading::{WrongStatus, command_limits, plain_page, within};
+pub use reading::{WrongStatus, command_limits, plain_page, within};
 
 /// What a question to a server shows about it.
 #[derive(Debug, PartialEq, Eq)]
@@ -83,7 +85,7 @@ impl Api {
     }
 
     /// The same for a command, which has not read the files of `access` yet.
-    pub(crate) fn connect(url: &str, access: &Access, limits: Settings) -> anyhow::Result<Api> {
+    pub fn connect(url: &str, access: &Access, limits: Settings) -> anyhow::Result<Api> {
         let secrets: Vec<_> = access.secret_files().collect();
         let credentials =
             Credentials::read(&secrets, access.extra_root_file.as_deref().as_slice())?;

@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use gjallarhorn_client::Error;
-use gjallarhorn_client::Settings;
+use gjallarhorn_client::{Error, Settings};
 use gjallarhorn_engine::Labels;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -49,7 +48,7 @@ pub struct Series {
 
 impl Series {
     /// The value of a label. As in Prometheus, a missing one is empty.
-    pub(crate) fn label(&self, name: &str) -> &str {
+    pub fn label(&self, name: &str) -> &str {
         self.metric.get(name).map_or("", String::as_str)
     }
 }
@@ -109,7 +108,7 @@ pub async fn range(
 }
 
 /// The path of an instant query.
-pub(crate) fn query_path(query: &str) -> String {
+pub fn query_path(query: &str) -> String {
     path("query", &[("query", query)])
 }
 

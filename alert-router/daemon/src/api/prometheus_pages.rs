@@ -1,5 +1,7 @@
 //! The pages on which Prometheus describes itself, with the fields that the commands read.
 
+#![expect(missing_docs, reason = "Prometheus' API describes the fields")]
+
 use std::collections::BTreeMap;
 
 use gjallarhorn_engine::Labels;
@@ -8,31 +10,31 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 /// A path of the API that came with Prometheus 2.38.
-pub(crate) const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
+pub const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
 
 /// The `data` of a page of the API.
-pub(crate) trait Page: DeserializeOwned {
+pub trait Page: DeserializeOwned {
     /// Where it is.
     const PATH: &str;
 }
 
 /// Every answer of the API.
 #[derive(Deserialize)]
-pub(crate) struct Answer<T> {
-    pub(crate) data: T,
+pub struct Answer<T> {
+    pub data: T,
 }
 
 /// The result of a query.
 #[derive(Deserialize)]
-pub(crate) struct Found<T> {
-    pub(crate) result: Vec<T>,
+pub struct Found<T> {
+    pub result: Vec<T>,
 }
 
 /// What it scrapes.
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct ActiveTargets {
-    pub(crate) active_targets: Vec<Target>,
+pub struct ActiveTargets {
+    pub active_targets: Vec<Target>,
 }
 
 impl Page for ActiveTargets {
@@ -42,39 +44,39 @@ impl Page for ActiveTargets {
 /// A scraped page.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Target {
-    pub(crate) labels: TargetLabels,
-    pub(crate) scrape_pool: String,
-    pub(crate) scrape_url: String,
-    pub(crate) scrape_interval: String,
-    pub(crate) health: String,
-    pub(crate) last_error: String,
+pub struct Target {
+    pub labels: TargetLabels,
+    pub scrape_pool: String,
+    pub scrape_url: String,
+    pub scrape_interval: String,
+    pub health: String,
+    pub last_error: String,
 }
 
 /// The labels of a target, or of one of its series.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct TargetLabels {
+pub struct TargetLabels {
     #[serde(flatten)]
-    pub(crate) origin: Origin,
-    pub(crate) role: String,
-    pub(crate) hostname: String,
+    pub origin: Origin,
+    pub role: String,
+    pub hostname: String,
     #[serde(flatten)]
-    pub(crate) others: BTreeMap<String, String>,
+    pub others: BTreeMap<String, String>,
 }
 
 /// The labels that say where a series comes from.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default)]
-pub(crate) struct Origin {
-    pub(crate) job: String,
-    pub(crate) instance: String,
+pub struct Origin {
+    pub job: String,
+    pub instance: String,
 }
 
 /// The rules that it has loaded.
 #[derive(Default, Deserialize)]
-pub(crate) struct Rules {
-    pub(crate) groups: Vec<Group>,
+pub struct Rules {
+    pub groups: Vec<Group>,
 }
 
 impl Page for Rules {
@@ -84,30 +86,30 @@ impl Page for Rules {
 /// A group of rules.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Group {
-    pub(crate) name: String,
-    pub(crate) file: String,
+pub struct Group {
+    pub name: String,
+    pub file: String,
     /// Seconds.
-    pub(crate) interval: f64,
-    pub(crate) rules: Vec<Rule>,
+    pub interval: f64,
+    pub rules: Vec<Rule>,
 }
 
 /// An alerting or a recording rule.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Rule {
-    pub(crate) name: String,
+pub struct Rule {
+    pub name: String,
     #[serde(rename = "type")]
     kind: String,
-    pub(crate) labels: Labels,
-    pub(crate) annotations: Labels,
-    pub(crate) health: String,
-    pub(crate) last_error: String,
+    pub labels: Labels,
+    pub annotations: Labels,
+    pub health: String,
+    pub last_error: String,
 }
 
 impl Rule {
     /// The alert that it is, or that it works for.
-    pub(crate) fn alert(&self) -> &str {
+    pub fn alert(&self) -> &str {
         // A recording rule has the name of its series, and that of its alert in a label.
         if self.is_recording()
             && let Some(alert) = self.labels.get("alertname")
@@ -117,15 +119,16 @@ impl Rule {
         &self.name
     }
 
-    pub(crate) fn is_recording(&self) -> bool {
+    /// Whether it records a series, and is no alert.
+    pub fn is_recording(&self) -> bool {
         self.kind == "recording"
     }
 }
 
 /// Its pending and firing alerts.
 #[derive(Deserialize)]
-pub(crate) struct Alerts {
-    pub(crate) alerts: Vec<Alert>,
+pub struct Alerts {
+    pub alerts: Vec<Alert>,
 }
 
 impl Page for Alerts {
@@ -134,16 +137,16 @@ impl Page for Alerts {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Alert {
-    pub(crate) state: String,
-    pub(crate) annotations: Labels,
+pub struct Alert {
+    pub state: String,
+    pub annotations: Labels,
 }
 
 /// The Alertmanagers that get its alerts.
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Alertmanagers {
-    pub(crate) active_alertmanagers: Vec<Alertmanager>,
+pub struct Alertmanagers {
+    pub active_alertmanagers: Vec<Alertmanager>,
 }
 
 impl Page for Alertmanagers {
@@ -152,14 +155,14 @@ impl Page for Alertmanagers {
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Alertmanager {
-    pub(crate) url: String,
+pub struct Alertmanager {
+    pub url: String,
 }
 
 /// The configuration that it runs with.
 #[derive(Deserialize)]
-pub(crate) struct Configuration {
-    pub(crate) yaml: String,
+pub struct Configuration {
+    pub yaml: String,
 }
 
 impl Page for Configuration {
@@ -169,9 +172,9 @@ impl Page for Configuration {
 /// Its last reload.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Runtime {
-    pub(crate) reload_config_success: bool,
-    pub(crate) last_config_time: Timestamp,
+pub struct Runtime {
+    pub reload_config_success: bool,
+    pub last_config_time: Timestamp,
 }
 
 impl Page for Runtime {
@@ -180,11 +183,11 @@ impl Page for Runtime {
 
 /// Its version.
 #[derive(Deserialize)]
-pub(crate) struct Build {
-    pub(crate) version: String,
+pub struct Build {
+    pub version: String,
     /// Empty for other servers with this API, which give the version that they imitate.
     #[serde(default, rename = "goVersion")]
-    pub(crate) go_version: String,
+    pub go_version: String,
 }
 
 impl Page for Build {

@@ -12,7 +12,7 @@ use super::prometheus_pages::{Answer, Page};
 use crate::config::Access;
 
 /// The limits of a command, which may read some thousand targets or rules.
-pub(crate) fn command_limits() -> Settings {
+pub fn command_limits() -> Settings {
     Settings {
         body_limit: 32 << 20,
         ..Settings::default()
@@ -20,7 +20,7 @@ pub(crate) fn command_limits() -> Settings {
 }
 
 /// The same with a deadline of so many seconds.
-pub(crate) fn within(seconds: u64) -> Settings {
+pub fn within(seconds: u64) -> Settings {
     Settings {
         deadline: Duration::from_secs(seconds),
         ..command_limits()
@@ -28,7 +28,7 @@ pub(crate) fn within(seconds: u64) -> Settings {
 }
 
 /// The text of a page at `HOST:PORT`, without TLS or a password.
-pub(crate) async fn plain_page(address: &str, path: &str, limits: Settings) -> Result<String> {
+pub async fn plain_page(address: &str, path: &str, limits: Settings) -> Result<String> {
     let server = Api::connect(&format!("http://{address}"), &Access::default(), limits)?;
     server.text(path).await
 }
@@ -36,7 +36,7 @@ pub(crate) async fn plain_page(address: &str, path: &str, limits: Settings) -> R
 /// A server has answered with another status than 200.
 #[derive(Debug, thiserror::Error)]
 #[error("{url} answers with status {status}{advice}")]
-pub(crate) struct WrongStatus {
+pub struct WrongStatus {
     url: String,
     status: u16,
     /// Empty, or begins with a full stop.
@@ -45,14 +45,14 @@ pub(crate) struct WrongStatus {
 
 impl WrongStatus {
     /// The status, if that is what an error is about.
-    pub(crate) fn of(error: &anyhow::Error) -> Option<u16> {
+    pub fn of(error: &anyhow::Error) -> Option<u16> {
         error.downcast_ref::<Self>().map(|wrong| wrong.status)
     }
 }
 
 impl Api {
     /// Adds advice to its errors. `section` has its password in the configuration.
-    pub(crate) fn with_advice(self, section: &'static str) -> Api {
+    pub fn with_advice(self, section: &'static str) -> Api {
         Api {
             section: Some(section),
             ..self
@@ -60,12 +60,12 @@ impl Api {
     }
 
     /// Reads a page of the API of Prometheus.
-    pub(crate) async fn ask<P: Page>(&self) -> Result<P> {
+    pub async fn ask<P: Page>(&self) -> Result<P> {
         Ok(self.json::<Answer<P>>(P::PATH).await?.data)
     }
 
     /// Reads JSON.
-    pub(crate) async fn json<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
+    pub async fn json<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
         let answer = serde_json::from_slice(&self.page(path).await?.body);
         answer.ok().with_context(|| {
             let url = self.url_of(path);
@@ -74,12 +74,12 @@ impl Api {
     }
 
     /// Reads text.
-    pub(crate) async fn text(&self, path: &str) -> Result<String> {
+    pub async fn text(&self, path: &str) -> Result<String> {
         Ok(String::from_utf8_lossy(&self.page(path).await?.body).into_owned())
     }
 
     /// Reads a page with its headers.
-    pub(crate) async fn page(&self, path: &str) -> Result<Response> {
+    pub async fn page(&self, path: &str) -> Result<Response> {
         let response = match (self.get(path).await, self.section) {
             (Err(error), Some(section)) if error.kind == ErrorKind::Tls => {
                 bail!("{error} (`{section}.extra_root_file`)")

@@ -31,7 +31,7 @@ pub struct Access {
 
 impl Access {
     /// The files with secrets.
-    pub(crate) fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
+    pub fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
         self.basic_auth
             .iter()
             .map(|basic| &basic.password_file)

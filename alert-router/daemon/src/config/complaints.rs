@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use gjallarhorn_client::{Method, Request};
 
 use super::conditions;
-use super::file::Config;
+use crate::config::Config;
 use crate::names::{is_name, is_this_machine};
 
 /// One mistake, as a whole sentence that ends with the offending text.

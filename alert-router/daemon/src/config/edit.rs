@@ -7,7 +7,7 @@
 use gjallarhorn_service::config::parse;
 use gjallarhorn_setup::yaml;
 
-use super::file::Config;
+use crate::config::Config;
 use crate::names::DEFAULT_SENDER;
 use crate::targets::setup::scalar;
 
@@ -52,7 +52,7 @@ pub struct Left {
 }
 
 /// Changes `text`, which contains the configuration `old`, so that it contains `new`.
-pub(crate) fn change(text: &str, old: &Config, new: &Config) -> Edited {
+pub fn change(text: &str, old: &Config, new: &Config) -> Edited {
     let mut edited = Edited {
         text: text.to_owned(),
         left: Vec::new(),
@@ -90,7 +90,7 @@ pub(crate) fn change(text: &str, old: &Config, new: &Config) -> Edited {
 }
 
 /// `old` without the sections whose text in `text` is still the one that [`section`] writes.
-pub(crate) fn without_sections_of_setup(text: &str, old: &Config) -> Config {
+pub fn without_sections_of_setup(text: &str, old: &Config) -> Config {
     let mut config = old.clone();
     for name in sections() {
         if yaml::section(text, name).is_some_and(|place| is_own(&text[place], &section(old, name)))

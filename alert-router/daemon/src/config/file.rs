@@ -31,61 +31,61 @@ use crate::targets::{self, Section};
 #[serde(deny_unknown_fields, default)]
 pub struct Config {
     /// Addresses to listen on.
-    pub(crate) listen: Vec<String>,
+    pub listen: Vec<String>,
     /// The URL at which phones reach the router, for links in messages.
     #[serde(deserialize_with = "BaseUrl::optional")]
-    pub(crate) external_url: Option<String>,
+    pub external_url: Option<String>,
     /// `false` lets everybody who reaches the router mute alerts and reload it. Otherwise a
     /// page needs a login for that, and a script the token.
-    pub(crate) login: Option<bool>,
+    pub login: Option<bool>,
     /// The URL of Prometheus, for the numbers on the page `/wall`.
     #[serde(deserialize_with = "BaseUrl::optional")]
-    pub(crate) prometheus: Option<String>,
+    pub prometheus: Option<String>,
     /// Its password or token, and its certificate.
-    pub(crate) prometheus_access: Access,
+    pub prometheus_access: Access,
     /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they
     /// did not report.
     #[serde(deserialize_with = "BaseUrl::list")]
-    pub(crate) alertmanagers: Vec<String>,
+    pub alertmanagers: Vec<String>,
     /// Their password or token, and their certificate.
-    pub(crate) alertmanager_access: Access,
+    pub alertmanager_access: Access,
     /// The directory of the journal. Keep it on another disk than the pool that is
     /// monitored.
-    pub(crate) state_dir: PathBuf,
+    pub state_dir: PathBuf,
     /// The webhook endpoint: authentication and size limit.
-    pub(crate) endpoint: Endpoint,
+    pub endpoint: Endpoint,
     /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
-    pub(crate) senders: BTreeMap<String, Sender>,
+    pub senders: BTreeMap<String, Sender>,
     /// The targets of the kind `discord`.
-    pub(crate) discord: BTreeMap<String, Discord>,
+    pub discord: BTreeMap<String, Discord>,
     /// The targets of the kind `mail`.
-    pub(crate) mail: Option<Mail>,
+    pub mail: Option<Mail>,
     /// The targets of the kind `ntfy`.
-    pub(crate) ntfy: BTreeMap<String, Ntfy>,
+    pub ntfy: BTreeMap<String, Ntfy>,
     /// The targets of the kind `slack`.
-    pub(crate) slack: BTreeMap<String, Slack>,
+    pub slack: BTreeMap<String, Slack>,
     /// The targets of the kind `telegram`.
-    pub(crate) telegram: BTreeMap<String, Telegram>,
+    pub telegram: BTreeMap<String, Telegram>,
     /// The targets of the kind `preview`.
-    pub(crate) preview: Preview,
+    pub preview: Preview,
     /// Which alerts go to which targets; without it, all go to all.
-    pub(crate) routes: RouteNode,
+    pub routes: RouteNode,
     /// Which alerts explain which others, as in Alertmanager; without it the rules that are
     /// shipped with the alerts.
-    pub(crate) inhibit_rules: Option<Vec<InhibitRule>>,
+    pub inhibit_rules: Option<Vec<InhibitRule>>,
     /// When notifications are sent.
-    pub(crate) timing: Timing,
+    pub timing: Timing,
     /// How long the journal keeps its rows.
-    pub(crate) retention: Retention,
+    pub retention: Retention,
     /// A request to an external monitoring service while everything works.
-    pub(crate) heartbeat: Option<Heartbeat>,
+    pub heartbeat: Option<Heartbeat>,
     /// A second router on another machine.
-    pub(crate) partner: Option<Partner>,
+    pub partner: Option<Partner>,
     /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 mutes them. Whoever
     /// can react can then mute.
-    pub(crate) reactions: bool,
+    pub reactions: bool,
     /// The Discord and mail targets that get a silent report every Sunday.
-    pub(crate) weekly_report: Vec<String>,
+    pub weekly_report: Vec<String>,
 }
 
 impl Default for Config {
@@ -121,7 +121,7 @@ impl Default for Config {
 
 impl Config {
     /// The names of the targets outside the router, with their sections.
-    pub(crate) fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {
+    pub fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {
         targets::remote(self.sections())
     }
 
@@ -133,7 +133,7 @@ impl Config {
     }
 
     /// Every file with a secret.
-    pub(crate) fn secret_files(&self) -> Vec<&SecretFile> {
+    pub fn secret_files(&self) -> Vec<&SecretFile> {
         let targets = self.sections().into_iter().flat_map(Section::secret_files);
         let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
         let servers = self.servers().flat_map(Access::secret_files);
@@ -146,7 +146,7 @@ impl Config {
     }
 
     /// Every file with an additional root certificate.
-    pub(crate) fn certificate_files(&self) -> Vec<&Path> {
+    pub fn certificate_files(&self) -> Vec<&Path> {
         let servers = self.servers().map(|access| &access.extra_root_file);
         let others = servers.chain(
             self.heartbeat
@@ -161,7 +161,7 @@ impl Config {
     }
 
     /// Reads all those secrets and certificates. Blocks.
-    pub(crate) fn credentials(&self) -> Result<Credentials, Failure> {
+    pub fn credentials(&self) -> Result<Credentials, Failure> {
         Credentials::read(&self.secret_files(), &self.certificate_files())
     }
 
@@ -172,19 +172,19 @@ impl Config {
     }
 
     /// The other router of a pair. A witness has none.
-    pub(crate) fn pair(&self) -> Option<&Partner> {
+    pub fn pair(&self) -> Option<&Partner> {
         self.partner
             .as_ref()
             .filter(|partner| partner.role != PartnerRole::Witness)
     }
 
     /// Whether muting and reloading need a proof.
-    pub(crate) fn needs_login(&self) -> bool {
+    pub fn needs_login(&self) -> bool {
         self.login != Some(false)
     }
 
     /// Whether the router listens for other machines.
-    pub(crate) fn is_open(&self) -> bool {
+    pub fn is_open(&self) -> bool {
         let is_local = |address: &String| {
             address
                 .rsplit_once(':')
@@ -194,12 +194,12 @@ impl Config {
     }
 
     /// Whether other machines reach the router, directly or through a proxy.
-    pub(crate) fn is_reachable(&self) -> bool {
+    pub fn is_reachable(&self) -> bool {
         self.is_open() || self.external_url.is_some()
     }
 
     /// The address and port at which the router can be reached on this machine.
-    pub(crate) fn local_address(&self) -> String {
+    pub fn local_address(&self) -> String {
         let address = self
             .listen
             .first()
@@ -228,12 +228,12 @@ macro_rules! for_each_kind {
             pub(super) const KINDS: &[&str] = &[$(stringify!($key)),*];
 
             /// The sections that name targets, one for each kind.
-            pub(crate) fn sections(&self) -> [&dyn Section; Config::KINDS.len()] {
+            pub fn sections(&self) -> [&dyn Section; Config::KINDS.len()] {
                 [$(&self.$key),*]
             }
 
             /// Lets each kind ask its questions.
-            pub(crate) fn set_up_targets(&mut self, flags: &TargetFlags, setup: &mut Setup) -> anyhow::Result<()> {
+            pub fn set_up_targets(&mut self, flags: &TargetFlags, setup: &mut Setup) -> anyhow::Result<()> {
                 $(self.$key.set_up(&flags.$key, setup)?;)*
                 Ok(())
             }

@@ -7,8 +7,8 @@ use gjallarhorn_engine::{
     Bounds, MatcherError, Part, Policy, Reminders, Route, Target, TargetName, Zone,
 };
 
-use super::file::Config;
 use super::{Partner, Sender, inhibit_rules};
+use crate::config::Config;
 use crate::names::PREVIEW;
 
 /// The engine's policy; `zone` is the reader's, looked up by the caller.

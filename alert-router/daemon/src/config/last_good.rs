@@ -8,8 +8,8 @@ use gjallarhorn_service::whole_file::{self, Access};
 use gjallarhorn_service::{bounded, config};
 use tracing::warn;
 
-use super::reload::{Content, Source};
-use crate::config::file::Config;
+use crate::config::Config;
+use crate::config::source::{Content, Source};
 use crate::old_journals::last_good::with_todays_keys;
 
 const NAME: &str = "last-good.yaml";
@@ -17,7 +17,7 @@ const NAME: &str = "last-good.yaml";
 const LIMIT_BYTES: usize = 4 << 20;
 
 /// Writes the copy, unless it is up to date. Blocks.
-pub(super) fn store(source: &Source, content: &Content) {
+pub(crate) fn store(source: &Source, content: &Content) {
     let state_dir = &content.config.state_dir;
     write(state_dir, header(source) + &content.text);
     // A file that is empty or gone no longer names its `state_dir`, so the service notes that in
@@ -45,7 +45,7 @@ fn write(folder: &Path, text: String) {
 
 /// The copy of this source's file. It has passed the checks of the release that stored it, and
 /// neither a newer check nor a removed key must keep it from running. Blocks.
-pub(crate) fn load(source: &Source) -> Option<Content> {
+pub fn load(source: &Source) -> Option<Content> {
     let path = state_dirs(source)
         .into_iter()
         .map(|folder| folder.join(NAME))
@@ -72,7 +72,7 @@ pub(crate) fn load(source: &Source) -> Option<Content> {
 
 /// What is wrong if a configuration reaches nobody, and the copy reaches somebody. An empty or cut
 /// file is valid, and so is a route with one dash too many. Both would end all alerts. Blocks.
-pub(crate) fn lost_targets(source: &Source, config: &Config) -> Option<String> {
+pub fn lost_targets(source: &Source, config: &Config) -> Option<String> {
     let has_target = config.remote_targets().next().is_some();
     if has_target && config.routes.may_send_critical(true) {
         return None;
@@ -97,12 +97,12 @@ pub(crate) fn lost_targets(source: &Source, config: &Config) -> Option<String> {
 }
 
 /// Deletes the copy, so that the next start has only the file.
-pub(crate) fn forget(config: &Config) {
+pub fn forget(config: &Config) {
     let _ = std::fs::remove_file(config.state_dir.join(NAME));
 }
 
 /// Whether a directory refuses to be written, although nothing is. Blocks.
-pub(super) fn is_read_only(state_dir: &Path) -> bool {
+pub(crate) fn is_read_only(state_dir: &Path) -> bool {
     let opened = std::fs::OpenOptions::new()
         .write(true)
         .open(state_dir.join(NAME));

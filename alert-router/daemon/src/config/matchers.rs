@@ -25,7 +25,7 @@ impl Patterns {
 }
 
 /// The text of a matcher, with its value in quotes.
-pub(crate) fn matcher(name: &str, operator: &str, value: &str) -> String {
+pub fn matcher(name: &str, operator: &str, value: &str) -> String {
     format!(
         "{name}{operator}\"{}\"",
         value.replace('\\', "\\\\").replace('"', "\\\"")

@@ -1,35 +1,42 @@
 //! The configuration file.
 //!
-//! The struct in `file.rs` has one field for each top-level key. The types of the targets' sections
-//! are in [`crate::targets`].
+//! The struct in `file.rs` has one field for each top-level key, with its default. A section has a
+//! file of its name, or is in `sections.rs`. Those of the targets are in [`crate::targets`].
+//!
+//! `source` reads the file, `complaints` and `warnings` judge it, and `for_engine` makes the engine's
+//! policy of it. `last_good` keeps the copy that runs in place of a bad file, and `edit` changes the
+//! text for `setup`.
 
 mod access;
-mod complaints;
+pub mod complaints;
 mod conditions;
 pub mod edit;
-pub(crate) mod file;
-mod for_engine;
+mod file;
+pub mod for_engine;
 mod heartbeat;
 mod hours;
-mod inhibit_rules;
-pub(crate) mod matchers;
+pub mod inhibit_rules;
+pub mod last_good;
+pub mod matchers;
 mod partner;
 mod routes;
 mod sections;
-pub(crate) mod warnings;
+pub mod source;
+mod warnings;
 
 pub use crate::names::is_name;
 pub use access::{Access, BasicAuth};
-pub use complaints::Complaint;
 pub use complaints::complaints;
 pub use file::{Config, TargetFlags};
 pub use for_engine::for_engine;
 pub use heartbeat::Heartbeat;
 pub use hours::Hours;
-pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
+pub(crate) use inhibit_rules::Rule as InhibitRule;
+pub use inhibit_rules::inhibit_rules;
 pub use partner::{Partner, PartnerRole};
-pub use routes::{Fallback, RouteNode};
-pub use sections::{Endpoint, Reminder, Retention, Sender, Timing};
+pub(crate) use routes::RouteNode;
+pub use sections::{Endpoint, Sender};
+pub(crate) use sections::{Retention, Timing};
 
 #[cfg(test)]
 mod tests;

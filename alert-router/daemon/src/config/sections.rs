@@ -26,13 +26,13 @@ pub struct Endpoint {
 
 impl Endpoint {
     /// The files with its tokens and its password.
-    pub(crate) fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
+    pub fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
         let password = self.basic_auth.iter().map(|basic| &basic.password_file);
         self.bearer_token_files.iter().chain(password)
     }
 
     /// Whether a sender needs a token or a password.
-    pub(crate) fn has_secret(&self) -> bool {
+    pub fn has_secret(&self) -> bool {
         self.secret_files().next().is_some()
     }
 }

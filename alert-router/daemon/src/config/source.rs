@@ -1,23 +1,11 @@
-//! Where the configuration comes from, and the secrets that change while the router runs.
+//! Where the configuration comes from: a file, and the flags above it.
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
-use std::time::Duration;
 
 use gjallarhorn_service::config::{ConfigError, config_file, load, load_with_text};
-use gjallarhorn_service::secret::environment;
-use tokio::task::JoinSet;
-use tracing::info;
 
-use crate::config::file::Config;
-use crate::config::{complaints, warnings};
-use crate::event_loop::EventSender;
-use crate::secrets::Secrets;
-use crate::shared::Shared;
-
-/// How often secret files are looked at.
-const LOOK: Duration = Duration::from_secs(30);
+use crate::config::{Config, complaints, warnings};
 
 /// The configuration file that is read when none is named.
 pub const DEFAULT_FILE: &str = "/etc/gjallarhorn/router.yaml";
@@ -44,17 +32,18 @@ pub struct Overrides {
 
 /// A configuration that was checked.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Content {
-    pub(crate) config: Config,
+pub struct Content {
+    /// That of the file, with the flags above it.
+    pub config: Config,
     /// The keys and values of its file, without comments.
-    pub(super) text: String,
+    pub(crate) text: String,
     /// One sentence for each key that does not mean what it seems to.
-    pub(super) warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
 }
 
 impl Source {
     /// The file that is read if it exists.
-    pub(super) fn usual_path(&self) -> &Path {
+    pub(crate) fn usual_path(&self) -> &Path {
         self.path.as_deref().unwrap_or(Path::new(DEFAULT_FILE))
     }
 
@@ -78,7 +67,7 @@ impl Source {
     ///
     /// # Errors
     /// In whole sentences: what is wrong and where.
-    pub(crate) fn content(&self) -> Result<Content, Box<dyn Error + Send + Sync>> {
+    pub fn content(&self) -> Result<Content, Box<dyn Error + Send + Sync>> {
         let content = self.unchecked()?;
         let wrong = complaints(&content.config, self.allow_unauthenticated);
         if wrong.is_empty() {
@@ -106,7 +95,7 @@ impl Source {
     }
 
     /// The keys and values of the file, whether or not this release knows them.
-    pub(super) fn text(&self) -> Option<String> {
+    pub(crate) fn text(&self) -> Option<String> {
         let (_, text) = load_with_text::<serde_json::Value>(&self.file()?).ok()?;
         Some(text)
     }
@@ -127,36 +116,7 @@ impl Source {
     }
 
     /// Only the keys of [`Source::content`].
-    pub(crate) fn config(&self) -> Result<Config, Box<dyn Error + Send + Sync>> {
+    pub fn config(&self) -> Result<Config, Box<dyn Error + Send + Sync>> {
         Ok(self.content()?.config)
     }
-}
-
-/// Looks at the secret files now and then; a target that was stopped for its secret is tried again
-/// with the new one.
-pub fn watch_secrets(
-    secrets: Arc<Secrets>,
-    shared: Arc<Shared>,
-    events: EventSender,
-    tasks: &mut JoinSet<()>,
-) {
-    tasks.spawn(async move {
-        loop {
-            tokio::time::sleep(LOOK).await;
-            let looking = secrets.clone();
-            let changed = tokio::task::spawn_blocking(move || looking.refresh(&environment))
-                .await
-                .unwrap_or(0);
-            if changed == 0 {
-                continue;
-            }
-            info!(changed, "secrets were read again");
-            let mut targets = shared.targets().into_iter();
-            // The secret may be another one's, so only the target's answer ends the alert about it.
-            if targets.any(|(_, status)| status.stopped) {
-                let configured = shared.engine().event_for_policy();
-                let _ = events.apply(configured).await;
-            }
-        }
-    });
 }

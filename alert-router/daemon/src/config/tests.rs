@@ -7,8 +7,8 @@ use std::path::Path;
 
 use gjallarhorn_service::config::{load, parse};
 
-use super::file::Config;
 use super::*;
+use crate::config::Config;
 
 /// Everything wrong with a file, as `serve` would print it.
 fn complaints(path: &Path) -> String {
@@ -42,7 +42,7 @@ fn an_empty_file_is_a_router_that_shows_everything_here() {
 
 #[test]
 fn the_example_sets_everything_and_is_good() {
-    let config: Config = load(&room().join("router.example.yaml")).expect("reads");
+    let config: Config = load(&room().join("../router/router.example.yaml")).expect("reads");
     assert_eq!(super::complaints(&config, false), []);
     assert!(!config.discord.is_empty() && config.mail.is_some() && config.heartbeat.is_some());
 }
@@ -50,7 +50,8 @@ fn the_example_sets_everything_and_is_good() {
 /// What the example shows commented out as a default must be the default.
 #[test]
 fn the_defaults_of_the_example_are_the_defaults() {
-    let text = std::fs::read_to_string(room().join("router.example.yaml")).expect("reads");
+    let text =
+        std::fs::read_to_string(room().join("../router/router.example.yaml")).expect("reads");
     let (_, defaults) = text
         .split_once("# The defaults:\n")
         .expect("the example lists the defaults");

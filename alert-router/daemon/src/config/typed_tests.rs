@@ -3,8 +3,8 @@
 use gjallarhorn_engine::Zone;
 use gjallarhorn_service::config::parse;
 
-use super::file::Config;
 use super::*;
+use crate::config::Config;
 
 const MAIL: &str = "mail: {from: a@example.org, server:";
 

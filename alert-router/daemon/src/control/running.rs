@@ -8,22 +8,24 @@ use gjallarhorn_service::http::{Answer, Route};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-use super::reload::Content;
-use crate::pages::access::Access;
+use crate::access::Access;
+use crate::config::source::Content;
 
-pub(crate) const PATH: &str = "/v1/configuration";
+/// The path.
+pub const PATH: &str = "/v1/configuration";
 
 /// The body.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Running {
+pub struct Running {
     /// Of the keys and values in the file. Comments and layout do not count.
-    pub(crate) sha256: String,
+    pub sha256: String,
     /// Whether it could use the file and all files that it names, at its start or its last reload.
-    pub(crate) complete: bool,
+    pub complete: bool,
 }
 
 impl Running {
-    pub(crate) fn of(content: &Content) -> Running {
+    /// What a router answers that runs with all of this content.
+    pub fn of(content: &Content) -> Running {
         let digest = Sha256::digest(&content.text);
         Running {
             sha256: hex::encode(digest),
@@ -31,7 +33,7 @@ impl Running {
         }
     }
 
-    pub(super) fn route(self, access: &Arc<Access>) -> Route {
+    pub(crate) fn route(self, access: &Arc<Access>) -> Route {
         let shared = access.shared.clone();
         Route::get(PATH, move |_| {
             // There is an event that ends the alert about a refusal only while that is open.

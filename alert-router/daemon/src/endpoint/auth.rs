@@ -39,7 +39,7 @@ impl Authentication {
 
     /// Whether basic auth is configured.
     #[must_use]
-    pub fn wants_basic(&self) -> bool {
+    pub(crate) fn wants_basic(&self) -> bool {
         self.basic.is_some()
     }
 
@@ -47,7 +47,7 @@ impl Authentication {
     /// are: such a configuration is refused unless only this machine can connect, or
     /// `--allow-unauthenticated` is set.
     #[must_use]
-    pub fn allows(&self, authorization: Option<&str>) -> bool {
+    pub(crate) fn allows(&self, authorization: Option<&str>) -> bool {
         if self.bearer.is_empty() && self.basic.is_none() {
             return true;
         }
@@ -105,7 +105,7 @@ fn normalized(header: &str) -> String {
 
 /// Wrong or missing credentials; the response does not say which.
 #[must_use]
-pub fn unauthorized(basic: bool) -> Answer {
+pub(crate) fn unauthorized(basic: bool) -> Answer {
     let scheme = if basic {
         "Basic realm=\"gjallarhorn\""
     } else {

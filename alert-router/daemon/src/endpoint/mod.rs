@@ -3,9 +3,13 @@
 //! [`auth`] checks the credentials before the body is read. A 4xx would make Alertmanager repeat
 //! the webhook at every group interval for ever, so a body that cannot be parsed is stored,
 //! reported to a person and answered 200. A 503 is repeated within seconds.
+//!
+//! `auth` says who may send. `arrivals` records what was accepted and refused, and `refusals` tells a
+//! person of a wrong token.
 
-pub mod maintenance;
-pub mod refusals;
+pub mod arrivals;
+pub mod auth;
+pub(crate) mod refusals;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -17,24 +21,23 @@ use gjallarhorn_service::http::{Answer, Bytes, Head, HeaderValue, Request, Route
 use serde_json::json;
 use tokio::time::Instant;
 
-use crate::auth::Authentication;
+use crate::endpoint::auth::Authentication;
 use crate::event_loop::{EventSender, Stored, SubmitError, event_of};
 use crate::names::is_name;
 use crate::shared::Shared;
 
-pub use crate::auth::{self, unauthorized};
 pub use crate::names::DEFAULT_SENDER;
 
 /// The path; a sender's name may follow.
 pub const PATH: &str = "/v1/alertmanager";
-/// The path of the [`crate::arrivals::Report`].
+/// The path of the [`crate::endpoint::arrivals::Report`].
 pub const SENDERS_PATH: &str = "/v1/senders";
 /// How long reading the body may take.
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The webhook endpoint.
 #[derive(Debug)]
-pub struct WebhookEndpoint {
+pub(crate) struct WebhookEndpoint {
     /// Submits the webhooks to the event loop.
     pub events: EventSender,
     /// Engine, clock and metrics.
@@ -50,7 +53,7 @@ pub struct WebhookEndpoint {
 impl WebhookEndpoint {
     /// Its HTTP route.
     #[must_use]
-    pub fn route(self: Arc<Self>) -> Route {
+    pub(crate) fn route(self: Arc<Self>) -> Route {
         let (guard, large, endpoint, bytes) =
             (self.clone(), self.clone(), self.clone(), self.limits.bytes);
         Route::post(PATH, move |request| endpoint.clone().receive(request))
@@ -68,7 +71,7 @@ impl WebhookEndpoint {
 
     /// The route that says what has arrived. The credentials are those of webhooks.
     #[must_use]
-    pub fn senders_route(self: &Arc<Self>) -> Route {
+    pub(crate) fn senders_route(self: &Arc<Self>) -> Route {
         let (guard, shared) = (self.clone(), self.shared.clone());
         Route::get(SENDERS_PATH, move |_| {
             std::future::ready(Answer::json(200, json!(shared.arrived()).to_string()))
@@ -118,7 +121,7 @@ impl WebhookEndpoint {
     }
 
     /// Stores a webhook that the router has made itself, and gives it an id.
-    pub async fn accept(&self, sender: &str, body: Bytes) -> (WebhookResult, DeliveryId) {
+    pub(crate) async fn accept(&self, sender: &str, body: Bytes) -> (WebhookResult, DeliveryId) {
         let delivery = self.ids.next(self.shared.clock.now());
         let event = event_of(sender, &delivery, &body, &self.limits);
         (self.store(event, body).await, delivery)
@@ -176,7 +179,7 @@ impl WebhookEndpoint {
 
 /// The sender in a path; `None` if it is no valid name.
 #[must_use]
-pub fn sender_of(path: &str) -> Option<String> {
+pub(crate) fn sender_of(path: &str) -> Option<String> {
     match path.strip_prefix(PATH)?.trim_matches('/') {
         "" => Some(DEFAULT_SENDER.to_owned()),
         name => is_name(name).then(|| name.to_owned()),
@@ -186,7 +189,7 @@ pub fn sender_of(path: &str) -> Option<String> {
 /// Makes ids for webhooks: the time in milliseconds, increased if two arrive at once, written with
 /// characters that are hard to confuse.
 #[derive(Debug, Default)]
-pub struct DeliveryIds {
+pub(crate) struct DeliveryIds {
     last: AtomicI64,
 }
 
@@ -195,7 +198,7 @@ const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 impl DeliveryIds {
     /// The next id. None is used twice unless the clock is set back before a restart.
     #[must_use]
-    pub fn next(&self, now: Timestamp) -> DeliveryId {
+    pub(crate) fn next(&self, now: Timestamp) -> DeliveryId {
         let step = |last: i64| Some(now.0.max(last.saturating_add(1)));
         let last = self
             .last
@@ -221,7 +224,7 @@ fn spell(number: i64) -> String {
 
 /// The `groupKey` of a webhook, if it stands in the first part of a body that is too large.
 #[must_use]
-pub fn group_in_prefix(prefix: &[u8]) -> Option<String> {
+pub(crate) fn group_in_prefix(prefix: &[u8]) -> Option<String> {
     let text = String::from_utf8_lossy(prefix);
     let after = text
         .split_once("\"groupKey\"")?
@@ -249,7 +252,7 @@ pub enum WebhookResult {
 }
 
 impl WebhookResult {
-    /// The value of the metric label, one of [`crate::families::RESULTS`].
+    /// The value of the metric label, one of [`crate::metrics::families::RESULTS`].
     #[must_use]
     pub fn label(self) -> &'static str {
         match self {
@@ -295,7 +298,7 @@ fn send_again(body: serde_json::Value) -> Answer {
 
 /// The path contains no valid sender name.
 #[must_use]
-pub fn unknown_sender() -> Answer {
+pub(crate) fn unknown_sender() -> Answer {
     Answer::text(
         404,
         "a sender's name may contain letters, digits, `-` and `_`, at most 64: /v1/alertmanager/NAME\n",

@@ -102,7 +102,7 @@ impl EventSender {
     ///
     /// # Errors
     /// [`SubmitError`] if it was not accepted.
-    pub async fn submit_webhook(
+    pub(crate) async fn submit_webhook(
         &self,
         event: impl Into<Event>,
         raw: Option<Bytes>,
@@ -147,7 +147,7 @@ impl EventSender {
 
     /// The same without further rows. Only webhooks can be [`Stored::Refused`], so success means
     /// that the event was applied.
-    pub(crate) async fn apply(&self, event: Event) -> Result<(), SubmitError> {
+    pub async fn apply(&self, event: Event) -> Result<(), SubmitError> {
         self.submit(event, Vec::new()).await.map(drop)
     }
 
@@ -155,7 +155,7 @@ impl EventSender {
     ///
     /// # Errors
     /// [`SubmitError::ShuttingDown`].
-    pub fn submit_blocking(&self, event: impl Into<Event>) -> Result<(), SubmitError> {
+    pub(crate) fn submit_blocking(&self, event: impl Into<Event>) -> Result<(), SubmitError> {
         self.queue
             .blocking_send(Queued::of(event.into()))
             .map_err(|_| SubmitError::ShuttingDown)

@@ -9,6 +9,9 @@
 //! If the journal cannot be written, for example because the disk is full, events are applied all
 //! the same and their senders learn that nothing is on the disk. The rows wait in the
 //! [`write_backlog`], and the first commit that succeeds contains a checkpoint of the whole state.
+//!
+//! While the journal cannot be written, alerts are delivered from memory, and their rows wait in
+//! `write_backlog`. Other tasks submit events through `event_sender`.
 
 mod checkpoint;
 mod event_sender;
@@ -27,18 +30,17 @@ use tokio::time::{Instant, sleep_until};
 use tracing::{error, info};
 
 use crate::journal::retention::Keep;
-use crate::journal::rows;
 use crate::journal::writer::{Committed, DEADLINE, Note};
-use crate::journal::{Entry, JournalError, Loss, Writer};
+use crate::journal::{Entry, JournalError, Loss, Writer, rows};
 use crate::shared::Shared;
 use checkpoint::BackgroundCheckpoint;
+use event_sender::Queued;
 use timer::Timer;
 use write_backlog::{StartupBuffer, WriteBacklog};
 
-use event_sender::Queued;
-
+pub(crate) use event_sender::Stored;
 pub(crate) use event_sender::event_of;
-pub use event_sender::{EventSender, Stored, SubmitError};
+pub use event_sender::{EventSender, SubmitError};
 
 /// The most events of one commit.
 const BATCH: usize = 64;
@@ -52,7 +54,7 @@ const OWN_ALERTS: Duration = Duration::from_secs(1);
 const IDLE: Duration = Duration::from_secs(60);
 
 /// The event loop.
-pub struct EventLoop {
+pub(crate) struct EventLoop {
     queue: mpsc::Receiver<Queued>,
     writer: Writer,
     shared: Arc<Shared>,
@@ -79,7 +81,7 @@ struct Commit<F> {
 impl EventLoop {
     /// An event loop that continues after event `seq`, and the sender for its queue.
     #[must_use]
-    pub fn new(shared: Arc<Shared>, writer: Writer, seq: u64, keep: Keep) -> (Self, EventSender) {
+    pub(crate) fn new(shared: Arc<Shared>, writer: Writer, seq: u64, keep: Keep) -> (Self, EventSender) {
         let (sender, queue) = mpsc::channel(QUEUE);
         let event_loop = EventLoop {
             queue,
@@ -121,7 +123,7 @@ impl EventLoop {
     }
 
     /// Runs until `stop` turns true, then writes what is left.
-    pub async fn run(mut self, mut stop: watch::Receiver<bool>) {
+    pub(crate) async fn run(mut self, mut stop: watch::Receiver<bool>) {
         loop {
             let due = self.due();
             tokio::select! {

@@ -142,7 +142,7 @@ async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
             stored.checkpoint.as_ref().map(|(seq, _)| *seq),
             Some(if is_overtaken { 3 } else { 2 })
         );
-        let replay = crate::replay::Replay::of(Policy::default(), &stored);
+        let replay = crate::journal::replay::Replay::of(Policy::default(), &stored);
         assert_eq!(
             (
                 replay.engine.firing_groups().len(),

@@ -14,9 +14,8 @@ use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{Policy, Timestamp};
 use tokio::time::Instant;
 
-use crate::journal::rows;
-use crate::journal::{Entry, StoredState};
-use crate::replay::Replay;
+use crate::journal::replay::Replay;
+use crate::journal::{Entry, StoredState, rows};
 
 /// How long a row may wait; `explain` does not show what is younger. Each write costs an SD card
 /// about 12 KiB.

@@ -191,7 +191,7 @@ impl Entry {
     ///
     /// # Errors
     /// That of `write`.
-    pub fn packed_checkpoint(
+    pub(crate) fn packed_checkpoint(
         seq: u64,
         at_ms: i64,
         write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
@@ -208,7 +208,7 @@ impl Entry {
     /// Whether the row belongs to the ledger. Such rows are derived from the events, and a replay
     /// writes them again.
     #[must_use]
-    pub fn follows_from_the_log(&self) -> bool {
+    pub(crate) fn follows_from_the_log(&self) -> bool {
         matches!(
             self,
             Entry::Inbox(_)
@@ -221,13 +221,13 @@ impl Entry {
 
     /// Whether the row is about a notification that was given up.
     #[must_use]
-    pub fn is_dead_letter(&self) -> bool {
+    pub(crate) fn is_dead_letter(&self) -> bool {
         matches!(self, Entry::Decision(row) if row.what == "DeadLetter")
     }
 
     /// The approximate size in bytes, to bound the write backlog.
     #[must_use]
-    pub fn weight(&self) -> usize {
+    pub(crate) fn weight(&self) -> usize {
         64 + match self {
             Entry::Webhook { body, .. }
             | Entry::Event { body, .. }

@@ -102,7 +102,7 @@ impl StoredRateLimit {
 impl StoredState {
     /// The number of the newest event, in the log or in the checkpoint.
     #[must_use]
-    pub fn last_seq(&self) -> u64 {
+    pub(crate) fn last_seq(&self) -> u64 {
         let checkpoint = self.checkpoint.as_ref().map_or(0, |(seq, _)| *seq);
         self.events
             .last()

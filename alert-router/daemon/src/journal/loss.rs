@@ -19,7 +19,7 @@ const CLOSED: &[u8] = b"closed\n";
 
 /// What was lost of a journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Loss {
+pub(crate) enum Loss {
     /// It was corrupt, and moved here.
     Corrupt(PathBuf),
     /// It was deleted or emptied since the last process wrote it.

@@ -7,22 +7,25 @@
 //!
 //! Start at [`entry`] (the rows) and [`writer`] (the thread that writes them). [`error`] classifies
 //! errors such as a full disk. Times are milliseconds since 1970 UTC.
+//!
+//! At a start, `replay` restores the engine from it.
 
-pub mod entry;
-pub mod error;
-pub mod load;
-pub mod loss;
-pub mod retention;
+pub(crate) mod entry;
+mod error;
+pub(crate) mod load;
+mod loss;
+pub(crate) mod replay;
+pub(crate) mod retention;
 pub mod rows;
-pub mod store;
-pub mod writer;
+mod store;
+pub(crate) mod writer;
 
 pub use entry::Entry;
-pub use error::JournalError;
-pub use load::StoredState;
-pub use loss::Loss;
+pub(crate) use error::JournalError;
+pub(crate) use load::StoredState;
+pub(crate) use loss::Loss;
 pub use store::Store;
-pub use writer::Writer;
+pub(crate) use writer::Writer;
 
 /// The file's name inside the state directory.
 pub const FILE: &str = "journal.db";

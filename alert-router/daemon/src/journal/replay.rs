@@ -7,14 +7,13 @@ use tracing::error;
 
 use crate::installation::COMMANDS;
 use crate::journal::load::StoredEvent;
-use crate::journal::rows;
 use crate::journal::writer::Note;
-use crate::journal::{Entry, Loss, StoredState};
+use crate::journal::{Entry, Loss, StoredState, rows};
 use crate::old_journals;
 
 /// The result of a replay.
 #[derive(Debug)]
-pub struct Replay {
+pub(crate) struct Replay {
     /// The engine as it was.
     pub engine: Engine,
     /// The ledger rows that the last process did not write any more.
@@ -26,7 +25,7 @@ pub struct Replay {
 impl Replay {
     /// Replays everything that can be read.
     #[must_use]
-    pub fn of(policy: Policy, stored: &StoredState) -> Replay {
+    pub(crate) fn of(policy: Policy, stored: &StoredState) -> Replay {
         let checkpoint = stored
             .checkpoint
             .as_ref()
@@ -60,7 +59,7 @@ impl Replay {
 
     /// Adds to what was noticed when the journal was opened that a part of it could not be read.
     #[must_use]
-    pub fn noted(&self, note: Note) -> Note {
+    pub(crate) fn noted(&self, note: Note) -> Note {
         if self.is_complete {
             note
         } else {

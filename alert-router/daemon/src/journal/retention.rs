@@ -9,7 +9,7 @@ use super::store::Store;
 
 /// How much is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Keep {
+pub(crate) struct Keep {
     /// Raw webhooks, in milliseconds.
     pub raw_ms: i64,
     /// The ledger, in milliseconds.
@@ -29,7 +29,7 @@ impl Store {
     ///
     /// # Errors
     /// An error of SQLite.
-    pub fn prune(&mut self, now_ms: i64, keep: &Keep) -> Result<bool, JournalError> {
+    pub(crate) fn prune(&mut self, now_ms: i64, keep: &Keep) -> Result<bool, JournalError> {
         let checkpoint: i64 = self.connection().query_row(
             "SELECT COALESCE((SELECT seq FROM checkpoint LIMIT 1), 0)",
             [],
@@ -48,7 +48,7 @@ impl Store {
     ///
     /// # Errors
     /// An error of SQLite.
-    pub fn bytes_in_use(&self) -> Result<u64, JournalError> {
+    pub(crate) fn bytes_in_use(&self) -> Result<u64, JournalError> {
         let pragma = |name: &str| {
             self.connection()
                 .query_row(&format!("PRAGMA {name}"), [], |row| row.get::<_, i64>(0))

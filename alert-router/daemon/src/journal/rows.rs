@@ -229,7 +229,7 @@ fn attempt(seq: u64, at_ms: i64, notification: &Notification) -> AttemptRow {
 
 /// The kind of a notification, in words for the ledger.
 #[must_use]
-pub fn kind_words(notification: &Notification) -> &'static str {
+pub(crate) fn kind_words(notification: &Notification) -> &'static str {
     match notification.kind {
         Kind::Firing => "new message",
         Kind::Escalated => "new message: it became worse",

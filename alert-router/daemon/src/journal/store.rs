@@ -67,7 +67,9 @@ impl Store {
     ///
     /// # Errors
     /// Why a new file cannot be created.
-    pub fn open_or_replace(directory: &Path) -> Result<(Self, Option<PathBuf>), JournalError> {
+    pub(crate) fn open_or_replace(
+        directory: &Path,
+    ) -> Result<(Self, Option<PathBuf>), JournalError> {
         match Store::open(directory) {
             Ok(store) => Ok((store, None)),
             Err(JournalError::Corrupt) => Store::replace(directory),
@@ -204,7 +206,7 @@ pub(super) fn set_aside(directory: &Path) -> Result<PathBuf, JournalError> {
 
 /// Each migration runs once, in one transaction with its version number. Never edit one that was
 /// released: append.
-pub const MIGRATIONS: &[&str] = &[FIRST, FEWER_PAGES, WRITER];
+pub(crate) const MIGRATIONS: &[&str] = &[FIRST, FEWER_PAGES, WRITER];
 
 /// `event` and `checkpoint` rebuild the engine; `bucket` carries announced rate limits over a
 /// restart; the others are the ledger, numbered by the event they follow from, so that a replay

@@ -21,14 +21,14 @@ use super::retention::Keep;
 use super::store::{Store, set_aside};
 
 /// How long a commit may take before the disk is treated as failed.
-pub const DEADLINE: Duration = Duration::from_secs(5);
+pub(crate) const DEADLINE: Duration = Duration::from_secs(5);
 
 /// The result of a commit.
-pub type Committed = Result<Note, JournalError>;
+pub(crate) type Committed = Result<Note, JournalError>;
 
 /// What was noticed during a successful request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Note {
+pub(crate) struct Note {
     /// The journal, or a part of it, was lost.
     pub lost: Option<Loss>,
     /// Bytes in use, after a prune.
@@ -48,7 +48,7 @@ enum Job {
 
 /// The handle of the writing thread. Dropping it ends the thread after its last write.
 #[derive(Debug)]
-pub struct Writer {
+pub(crate) struct Writer {
     jobs: mpsc::Sender<Job>,
     /// The thread has a request; if nobody waits for it any more, the thread is blocked.
     busy: Arc<AtomicBool>,
@@ -59,7 +59,7 @@ impl Writer {
     ///
     /// # Errors
     /// The system's, if no thread can be made.
-    pub fn start(directory: &Path) -> std::io::Result<Self> {
+    pub(crate) fn start(directory: &Path) -> std::io::Result<Self> {
         let (jobs, queue) = mpsc::channel();
         let mut file = File {
             directory: directory.to_owned(),
@@ -86,7 +86,7 @@ impl Writer {
     ///
     /// # Errors
     /// Any [`JournalError`]. The router starts all the same.
-    pub async fn load(&mut self, timeout: Duration) -> Result<(StoredState, Note), JournalError> {
+    pub(crate) async fn load(&mut self, timeout: Duration) -> Result<(StoredState, Note), JournalError> {
         self.ask(timeout, Job::Recall).await
     }
 
@@ -95,12 +95,12 @@ impl Writer {
     /// # Errors
     /// Any [`JournalError`]. After [`JournalError::Blocked`] the rows may still reach the disk,
     /// later.
-    pub async fn commit(&mut self, entries: Arc<Vec<Entry>>) -> Committed {
+    pub(crate) async fn commit(&mut self, entries: Arc<Vec<Entry>>) -> Committed {
         self.begin_commit(entries).await
     }
 
     /// The same, but the thread begins at once, and the caller can do other work before it waits.
-    pub fn begin_commit(
+    pub(crate) fn begin_commit(
         &mut self,
         entries: Arc<Vec<Entry>>,
     ) -> impl Future<Output = Committed> + use<> {
@@ -109,7 +109,7 @@ impl Writer {
 
     /// Has the journal copied before it is changed again. Requests fail for as long as the copy
     /// does.
-    pub fn keep_copy(&mut self) {
+    pub(crate) fn keep_copy(&mut self) {
         let _ = self.jobs.send(Job::KeepCopy);
     }
 
@@ -117,7 +117,7 @@ impl Writer {
     ///
     /// # Errors
     /// Any [`JournalError`].
-    pub async fn prune(&mut self, now_ms: i64, keep: Keep) -> Committed {
+    pub(crate) async fn prune(&mut self, now_ms: i64, keep: Keep) -> Committed {
         self.ask(DEADLINE, |reply| Job::Tidy(now_ms, keep, reply))
             .await
     }
@@ -127,7 +127,7 @@ impl Writer {
     ///
     /// # Errors
     /// Any [`JournalError`]; nothing is lost then, the next start only has more to read.
-    pub async fn close(&mut self) -> Result<(), JournalError> {
+    pub(crate) async fn close(&mut self) -> Result<(), JournalError> {
         self.ask(DEADLINE, Job::Close).await
     }
 

@@ -207,10 +207,7 @@ pub fn one(
 }
 
 /// The webhooks with which further alerts joined an episode, as long as they are kept.
-pub(crate) fn later_webhooks(
-    directory: &Path,
-    recorded: &Recorded,
-) -> Result<Vec<Vec<u8>>, LedgerError> {
+pub fn later_webhooks(directory: &Path, recorded: &Recorded) -> Result<Vec<Vec<u8>>, LedgerError> {
     let connection = open(directory)?;
     let group = &recorded.listed.group;
     let seq = recorded.listed.episode.seq;
@@ -272,10 +269,7 @@ pub fn troubles(directory: &Path) -> Result<Vec<Trouble>, LedgerError> {
 
 /// The severity and the text of each episode about which a message has rung since then, here or at
 /// the partner.
-pub(crate) fn rang(
-    directory: &Path,
-    since_ms: i64,
-) -> Result<Vec<(Severity, String)>, LedgerError> {
+pub fn rang(directory: &Path, since_ms: i64) -> Result<Vec<(Severity, String)>, LedgerError> {
     let digests = [Digest::Storm, Digest::AlreadyFiring, Digest::Held].map(Kind::Digest);
     let kinds = [Kind::Firing, Kind::Escalated, Kind::Joined, Kind::Reminder]
         .into_iter()

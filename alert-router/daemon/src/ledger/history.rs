@@ -232,10 +232,7 @@ fn alerts(connection: &Connection, seq: i64) -> rusqlite::Result<BTreeSet<String
 }
 
 /// The attempts behind the messages of an episode.
-pub(crate) fn attempts_of(
-    directory: &Path,
-    episode: &Episode,
-) -> Result<Vec<Attempt>, LedgerError> {
+pub fn attempts_of(directory: &Path, episode: &Episode) -> Result<Vec<Attempt>, LedgerError> {
     let connection = open(directory)?;
     let Some(opened) = Opened::newest(&connection, episode.seq + 1, 1)?.pop() else {
         return Ok(Vec::new());
@@ -262,12 +259,13 @@ fn attempts(
 }
 
 /// An attempt to send a message.
-pub(crate) struct Attempt {
+pub struct Attempt {
     at_ms: i64,
-    pub(crate) target: String,
+    /// The name of the target.
+    pub target: String,
     what: String,
     /// `None` until the target has answered.
-    pub(crate) outcome: Option<Result<(), String>>,
+    pub outcome: Option<Result<(), String>>,
 }
 
 impl Attempt {
@@ -287,7 +285,8 @@ impl Attempt {
         })
     }
 
-    pub(crate) fn message(&self) -> Message {
+    /// The attempt as a line of the history.
+    pub fn message(&self) -> Message {
         let failure = match &self.outcome {
             Some(Ok(())) => String::new(),
             Some(Err(why)) => format!(", failed ({why})"),

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use crate::journal::FILE;
 use crate::text::spaced;
-use crate::time::{formatted, local, rfc3339, span, zone};
+use crate::time::{local, span};
 
 /// The ledger cannot be read.
 #[derive(Debug, thiserror::Error)]

@@ -64,7 +64,7 @@ impl LedgerReader {
 
     /// A text that is made from the ledger, without secrets; or the answer that says why there is
     /// none.
-    pub(crate) async fn text(
+    pub async fn text(
         &self,
         read: impl FnOnce(&Path) -> Result<String, LedgerError> + Send + 'static,
     ) -> Result<String, Answer> {
@@ -77,7 +77,7 @@ impl LedgerReader {
     }
 
     /// What `read` finds, if the ledger can be read soon. For pages that can do without it.
-    pub(crate) async fn if_quick<T: Send + 'static>(
+    pub async fn if_quick<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Path) -> Result<T, LedgerError> + Send + 'static,
     ) -> Option<T> {

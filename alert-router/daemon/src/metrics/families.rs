@@ -3,7 +3,7 @@
 use crate::journal::JournalError;
 
 /// The results of a webhook.
-pub const RESULTS: &[&str] = &[
+pub(crate) const RESULTS: &[&str] = &[
     "accepted",
     "not_persisted",
     "unreadable",
@@ -15,7 +15,7 @@ pub const RESULTS: &[&str] = &[
     "unknown_sender",
 ];
 /// How an attempt ended.
-pub const OUTCOMES: &[&str] = &[
+pub(crate) const OUTCOMES: &[&str] = &[
     "delivered",
     "refused",
     "retry",
@@ -25,7 +25,7 @@ pub const OUTCOMES: &[&str] = &[
     "interrupted",
 ];
 /// The scope of Discord's rate limit; `none` if the 429 did not name it.
-pub const SCOPES: &[&str] = &["user", "global", "shared", "none"];
+pub(crate) const SCOPES: &[&str] = &["user", "global", "shared", "none"];
 
 gjallarhorn_metrics::families! {
     /// Webhooks received, by sender and result.

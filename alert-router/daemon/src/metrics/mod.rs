@@ -3,6 +3,11 @@
 //!
 //! A counter is made from the row of the table it belongs to, so its name and help cannot differ;
 //! [`Metrics::show`] hands what was gathered to the common encoder.
+//!
+//! A new metric is a row in `families`. A counter is filled here, and a gauge in `page`.
+
+pub mod families;
+pub(crate) mod page;
 
 use std::time::Duration;
 
@@ -13,7 +18,6 @@ use prometheus::core::Collector;
 use prometheus::proto::MetricFamily;
 use prometheus::{Histogram, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, Opts};
 
-use crate::families;
 use crate::journal::JournalError;
 
 /// Buckets for commits and responses, from a fast disk to a failing one.
@@ -68,7 +72,7 @@ impl Metrics {
     }
 
     /// Creates all series of a target with the value 0, so that `rate()` sees the first failure.
-    pub fn expect_target(&self, target: &str) {
+    pub(crate) fn expect_target(&self, target: &str) {
         families::OUTCOMES
             .iter()
             .for_each(|outcome| drop(self.deliveries.with_label_values(&[target, outcome])));
@@ -79,7 +83,7 @@ impl Metrics {
     }
 
     /// The same for a sender.
-    pub fn expect_sender(&self, source: &str) {
+    pub(crate) fn expect_sender(&self, source: &str) {
         families::RESULTS
             .iter()
             .for_each(|result| drop(self.webhooks.with_label_values(&[source, result])));
@@ -92,7 +96,7 @@ impl Metrics {
     }
 
     /// A commit ended.
-    pub fn committed(&self, took: Duration, failure: Option<&JournalError>) {
+    pub(crate) fn committed(&self, took: Duration, failure: Option<&JournalError>) {
         self.commit.observe(took.as_secs_f64());
         if let Some(failure) = failure {
             self.journal_errors
@@ -114,7 +118,7 @@ impl Metrics {
     }
 
     /// Notifications were given up.
-    pub fn dead_letters(&self, count: usize) {
+    pub(crate) fn dead_letters(&self, count: usize) {
         self.dead_letters.inc_by(count as u64);
     }
 
@@ -126,7 +130,7 @@ impl Metrics {
     }
 
     /// A response with status 429.
-    pub fn rate_limited(&self, target: &str, scope: Option<&str>) {
+    pub(crate) fn rate_limited(&self, target: &str, scope: Option<&str>) {
         let scope = families::SCOPES
             .iter()
             .find(|word| Some(**word) == scope)
@@ -159,7 +163,7 @@ impl Metrics {
 
 /// The value of the label `outcome`, one of [`families::OUTCOMES`].
 #[must_use]
-pub fn outcome_word(outcome: &Outcome) -> &'static str {
+pub(crate) fn outcome_word(outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome::Delivered { .. } => "delivered",
         Outcome::Refused { .. } => "refused",

@@ -7,7 +7,7 @@ use gjallarhorn_metrics::{Snapshot, SnapshotBuilder, encode};
 use gjallarhorn_service::clock::Timestamp as Reading;
 use gjallarhorn_service::health::Health;
 
-use crate::families;
+use crate::metrics::families;
 use crate::shared::Shared;
 
 /// The most series on a page.
@@ -15,7 +15,7 @@ const SERIES: usize = 5_000;
 
 /// The page of `/metrics`.
 #[must_use]
-pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
+pub(crate) fn page(shared: &Arc<Shared>, health: &Health) -> String {
     let mut page = Snapshot::builder(SERIES);
     shared.metrics.show(&mut page);
     journal(shared, &mut page);

@@ -42,7 +42,7 @@ mod tests {
     use gjallarhorn_service::config::{load_with_text, parse};
 
     use super::*;
-    use crate::config::file::Config;
+    use crate::config::Config;
 
     fn meaning(file: &str) -> Config {
         let folder = tempfile::tempdir().unwrap();

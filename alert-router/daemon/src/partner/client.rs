@@ -9,8 +9,7 @@ use serde::de::DeserializeOwned;
 
 use super::endpoint::{Body, PATH};
 use crate::api::Api;
-use crate::config::Partner;
-use crate::config::file::Config;
+use crate::config::{Config, Partner};
 use crate::secrets::Credentials;
 
 /// How long an answer may take.
@@ -34,7 +33,7 @@ impl PartnerClient {
     ///
     /// # Errors
     /// The URL or the certificate is invalid.
-    pub(crate) fn from_config(
+    pub fn from_config(
         partner: &Partner,
         config: &Config,
         credentials: &Credentials,

@@ -6,7 +6,7 @@ use gjallarhorn_engine::PartnerReport;
 use gjallarhorn_service::http::{Answer, Route};
 use serde::{Deserialize, Serialize};
 
-use crate::auth::Authentication;
+use crate::endpoint::auth::Authentication;
 use crate::shared::Shared;
 
 /// The path.

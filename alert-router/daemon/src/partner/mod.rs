@@ -6,4 +6,4 @@
 
 pub mod client;
 pub mod endpoint;
-pub mod watch;
+pub(crate) mod watch;

@@ -10,7 +10,7 @@ use tokio::time::Instant;
 use tracing::{info, warn};
 
 use super::client::PartnerClient;
-use crate::config::file::Config;
+use crate::config::Config;
 use crate::event_loop::EventSender;
 use crate::secrets::Credentials;
 use crate::shared::Shared;

@@ -8,17 +8,15 @@ use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{ActionLinks, Policy};
 use tracing::{info, warn};
 
+use crate::access::key::{self, Key};
 use crate::clock::{Clock, machine_time, ms};
-use crate::config;
-use crate::config::file::Config;
+use crate::config::{self, Config};
 use crate::journal::load::StoredRateLimit;
+use crate::journal::replay::Replay;
 use crate::journal::retention::Keep;
 use crate::journal::writer::Note;
 use crate::journal::{Entry, JournalError, StoredState, Writer};
 use crate::metrics::Metrics;
-use crate::pages::actions;
-use crate::pages::signed::Key;
-use crate::replay::Replay;
 use crate::shared::Shared;
 use crate::time;
 
@@ -119,7 +117,7 @@ pub(crate) fn current_policy(config: &Config) -> Result<Policy> {
 fn action_links(config: &Config) -> Option<ActionLinks> {
     let url = config.external_url.as_deref()?;
     match Key::open(&config.state_dir) {
-        Ok(key) => Some(actions::links(key, url, !config.alertmanagers.is_empty())),
+        Ok(key) => Some(key::links(key, url, !config.alertmanagers.is_empty())),
         Err(error) => {
             warn!(
                 error = format!("{error:#}"),

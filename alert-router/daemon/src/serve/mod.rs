@@ -1,24 +1,16 @@
-//! The running router.
+//! Starts the router, reloads it and stops it. Start at [`serve`].
 //!
-//! [`boot`] restores the engine from the journal, and `parts` starts all that depends on the
-//! configuration. A reload replaces those parts, and keeps the engine. Everything is stopped in the
-//! order in which nothing is lost: first the HTTP server, then the workers, then the event loop.
+//! `settings` reads all that can fail, and falls back to the last good file. `boot` restores the
+//! engine from the journal, and `parts` starts all that depends on the configuration, with the
+//! `pages` that the program passes in. A reload replaces those parts, and keeps the engine and the
+//! `sockets`. Everything is stopped in the order in which nothing is lost: first the HTTP server,
+//! then the workers, then the event loop.
 
-pub mod boot;
-mod chain;
-pub mod compare;
-pub mod heartbeat;
-pub(crate) mod last_good;
-pub mod metrics_page;
-pub(crate) mod own_disk;
+mod boot;
+mod pages;
 mod parts;
-mod reactions;
-pub mod reload;
-pub(crate) mod running;
-mod scrapes;
-pub(crate) mod settings;
-pub(crate) mod sockets;
-mod weekly;
+mod settings;
+mod sockets;
 
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
@@ -28,21 +20,23 @@ use anyhow::{Context, Result};
 use gjallarhorn_engine::Part;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::Listeners;
-use gjallarhorn_service::lock;
 use gjallarhorn_service::program::Program;
 use gjallarhorn_service::signal::Signals;
+use gjallarhorn_service::{lock, runtime};
 use tokio::sync::{mpsc, watch};
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{info, warn};
 
-use crate::config::file::Config;
+use crate::config::Config;
 use crate::event_loop::{EventLoop, EventSender};
 use crate::journal::Writer;
 use crate::journal::retention::Keep;
 use crate::shared::Shared;
 use parts::Parts;
-use settings::{Loader, Refusal, Settings};
-use sockets::Sockets;
+
+pub use pages::{Daemon, MakePages, Pages};
+pub use settings::{Loader, Refusal, Settings};
+pub use sockets::Sockets;
 
 /// How long notifications in flight may take to be answered while the router shuts down.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
@@ -50,7 +44,20 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 const RETRY: Duration = Duration::from_secs(30);
 
 /// Serves with these settings, and with those of each reload, until the process is told to stop.
-pub(crate) async fn serve(loader: Loader, mut settings: Settings, sockets: Sockets) -> Result<()> {
+/// Blocks.
+///
+/// # Errors
+/// The journal is of a later release, or a part cannot be started.
+pub fn serve(loader: Loader, settings: Settings, sockets: Sockets, pages: MakePages) -> Result<()> {
+    runtime::block_on(serve_each(loader, settings, sockets, pages))
+}
+
+async fn serve_each(
+    loader: Loader,
+    mut settings: Settings,
+    sockets: Sockets,
+    pages: MakePages,
+) -> Result<()> {
     let mut core = Core::start(&settings).await?;
     let mut signals = Signals::install().context("install the signal handlers")?;
     let (next, mut reloads) = mpsc::unbounded_channel();
@@ -62,7 +69,7 @@ pub(crate) async fn serve(loader: Loader, mut settings: Settings, sockets: Socke
     };
     loop {
         let served = core
-            .serve(settings, &reload, &mut signals, reloads.recv())
+            .serve(settings, pages, &reload, &mut signals, reloads.recv())
             .await;
         settings = match served {
             Ok(Some(settings)) => settings,
@@ -198,12 +205,13 @@ impl Core {
     async fn serve(
         &self,
         settings: Settings,
+        pages: MakePages,
         reload: &Reload,
         signals: &mut Signals,
         next: impl Future<Output = Option<Settings>>,
     ) -> Result<Option<Settings>> {
         let listeners = reload.listeners(&settings)?;
-        let (mut parts, site) = Parts::start(&settings, &self.shared, &self.events).await?;
+        let (mut parts, site) = Parts::start(&settings, &self.shared, &self.events, pages).await?;
         if settings.fault.is_some() {
             parts.others.spawn(reload.clone().retry());
         }

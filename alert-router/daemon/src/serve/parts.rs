@@ -1,43 +1,35 @@
 //! The parts that depend on the configuration: workers, background tasks, and all HTTP routes. A
 //! reload stops them and starts new ones.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::{Context, Result};
 use gjallarhorn_engine::{Limits, Part, TargetName, Timestamp};
 use gjallarhorn_service::health::Health;
-use gjallarhorn_service::http::{About, Answer, Head, Route, Site, page};
+use gjallarhorn_service::http::{About, Answer, Head, Site, page};
 use tokio::task::JoinSet;
 
-use super::running::Running;
+use super::SHUTDOWN_TIMEOUT;
+use super::pages::{Daemon, MakePages};
 use super::settings::{Settings, without_secret};
-use super::{
-    SHUTDOWN_TIMEOUT, chain, compare, heartbeat, metrics_page, own_disk, reactions, reload,
-    scrapes, weekly,
-};
+use crate::access::Access;
+use crate::access::key::Key;
 use crate::api::alertmanager::Alertmanagers;
-use crate::auth::Authentication;
-use crate::config::file::Config;
+use crate::config::Config;
+use crate::control::running::Running;
+use crate::endpoint::auth::Authentication;
 use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};
 use crate::event_loop::EventSender;
-use crate::graph::Graphs;
-use crate::ledger::LedgerError;
 use crate::ledger::reader::LedgerReader;
-use crate::pages::Controls;
-use crate::pages::access::Access;
-use crate::pages::actions::Actions;
-use crate::pages::alert::AlertPages;
-use crate::pages::login::Login;
-use crate::pages::muted::Mutes;
-use crate::pages::signed::Key;
-use crate::pages::wall::prometheus::Prometheus;
+use crate::ledger::{self, LedgerError};
 use crate::secrets::Secrets;
 use crate::shared::Shared;
+use crate::targets::discord;
 use crate::targets::discord::transport::Webhook;
-use crate::targets::{discord, preview};
-use crate::worker::Workers;
-use crate::{ledger, pages, partner};
+use crate::watch::{chain, compare, heartbeat, own_disk, reactions, scrapes, secrets};
+use crate::worker::{Draw, Workers};
+use crate::{api, metrics, partner};
 
 /// What runs beside the HTTP server.
 pub(super) struct Parts {
@@ -52,80 +44,39 @@ impl Parts {
         settings: &Settings,
         shared: &Arc<Shared>,
         events: &EventSender,
+        make_pages: MakePages,
     ) -> Result<(Parts, Site)> {
         let config = &settings.content.config;
         let credentials = &settings.credentials;
         let secrets = &credentials.secrets;
         configure(settings, shared, events).await?;
-        let graphs = Graphs::from_config(config, credentials, shared).context("prometheus")?;
-        let (workers, webhooks) = workers(settings, shared, events, graphs.clone())?;
+
+        // The pages come first, because they draw the graphs of the messages.
+        let pages = make_pages(config, credentials, shared)?;
+        let (workers, webhooks) = workers(settings, shared, events, pages.graphs())?;
+
         let endpoint = endpoint(config, shared, events, secrets);
-        let alertmanagers = Alertmanagers::from_config(config, credentials)?;
-        let api = crate::api::prometheus::connect(config, credentials).context("prometheus")?;
-        let prometheus = Arc::new(api.clone().map(Prometheus::new));
-        let access = Arc::new(Access {
-            needs_login: config.needs_login(),
-            key: Key::open(&config.state_dir).ok(),
-            authentication: endpoint.authentication.clone(),
-            shared: shared.clone(),
-        });
-        let controls = Arc::new(Controls {
-            access: access.clone(),
+        let daemon = Daemon {
+            config,
+            credentials,
             shared: shared.clone(),
             events: events.clone(),
-            prometheus: prometheus.clone(),
-        });
-        let ledger = LedgerReader::new(config.state_dir.clone(), shared.clone(), secrets.clone());
-        let mutes = Mutes::new(shared.clone(), alertmanagers.clone());
-
-        let mut others = JoinSet::new();
-        heartbeat::spawn(config, shared.clone(), credentials, &mut others)?;
-        reload::watch_secrets(secrets.clone(), shared.clone(), events.clone(), &mut others);
-        let state_dir = config.state_dir.clone();
-        others.spawn(own_disk::watch(state_dir, shared.clone(), events.clone()));
-        endpoint::refusals::start(endpoint.clone(), &mut others);
-        if let Some(alertmanagers) = alertmanagers.clone() {
-            compare::start(alertmanagers, endpoint.clone(), &mut others);
-        }
-        for webhook in &webhooks {
-            others.spawn(reactions::run(webhook.clone(), events.clone()));
-        }
-        partner::watch::spawn(config, credentials, shared, events, &mut others)?;
-        chain::start(
-            alertmanagers.clone(),
-            api.clone(),
-            shared.clone(),
-            events.clone(),
-            &mut others,
-        );
-        scrapes::start(api.clone(), shared.clone(), events.clone(), &mut others).await;
-        let reporter = weekly::Reporter {
-            controls: controls.clone(),
-            ledger: ledger.clone(),
-            mutes: mutes.clone(),
+            access: Arc::new(Access {
+                needs_login: config.needs_login(),
+                key: Key::open(&config.state_dir).ok(),
+                authentication: endpoint.authentication.clone(),
+                shared: shared.clone(),
+            }),
+            ledger: LedgerReader::new(config.state_dir.clone(), shared.clone(), secrets.clone()),
+            alertmanagers: Alertmanagers::from_config(config, credentials)?,
+            prometheus: api::prometheus::connect(config, credentials).context("prometheus")?,
             webhooks,
-            mail: config.mail.clone(),
-            credentials: credentials.clone(),
         };
-        others.spawn(reporter.run());
+        let mut others = watch(&daemon, &endpoint).await?;
 
-        let for_partner = partner::endpoint::route(shared, &endpoint.authentication);
-        let running = Running::of(&settings.content);
-        let site = read_only_site(shared, secrets, &ledger, endpoint, &mutes)
-            .route(for_partner)
-            .route(running.route(&access))
-            .route(pages::wall::route(shared, secrets, &prometheus, &mutes));
-        let alerts = AlertPages {
-            controls,
-            ledger,
-            alertmanagers,
-            graphs,
-            secrets: secrets.clone(),
-        };
-        Ok((
-            Parts { workers, others },
-            with_controls(site, alerts, &mutes),
-        ))
+        let site = site(&daemon, endpoint, Running::of(&settings.content));
+        let site = pages.start(daemon, site, &mut others);
+        Ok((Parts { workers, others }, site))
     }
 
     /// Notifications in flight get some seconds to be answered.
@@ -170,7 +121,7 @@ fn workers(
     settings: &Settings,
     shared: &Arc<Shared>,
     events: &EventSender,
-    graphs: Option<Arc<Graphs>>,
+    draw: Option<Draw>,
 ) -> Result<(Workers, Vec<Webhook>)> {
     let config = &settings.content.config;
     let rate_limits = shared.rate_limits().clone();
@@ -178,7 +129,7 @@ fn workers(
     let mut workers = Workers::new(shared.clone(), events.clone(), credentials, rate_limits);
     // Each attempt would fail, and that would ring once more for the same cause.
     workers.left_out = without_secret(config, &settings.credentials);
-    workers.draw_with(graphs.map(Graphs::for_messages));
+    workers.draw_with(draw);
     let webhooks = discord::start(&config.discord, &mut workers)?;
     let other_kinds = Config {
         discord: [].into(),
@@ -209,58 +160,72 @@ fn endpoint(
     })
 }
 
-/// Adds all routes that mute alerts, and guards the reload.
-fn with_controls(mut site: Site, alerts: AlertPages, mutes: &Arc<Mutes>) -> Site {
-    let (controls, alertmanagers) = (&alerts.controls.clone(), alerts.alertmanagers.clone());
-    let Controls {
-        access,
+/// Starts the background tasks.
+async fn watch(daemon: &Daemon<'_>, endpoint: &Arc<WebhookEndpoint>) -> Result<JoinSet<()>> {
+    let Daemon {
+        config,
+        credentials,
         shared,
         events,
+        alertmanagers,
+        prometheus,
         ..
-    } = &**controls;
-    let mut routes = vec![
-        endpoint::maintenance::route(controls),
-        pages::history::route(controls, &alerts.ledger),
-    ];
-    routes.extend(alerts.routes());
-    routes.extend(Login::routes(access));
-    routes.extend(pages::close::routes(controls));
-    routes.push(pages::overview::route(controls, mutes));
-    if let Some(key) = access.key.clone() {
-        routes.extend(
-            Actions {
-                key,
-                shared: shared.clone(),
-                events: events.clone(),
-                alertmanagers,
-            }
-            .routes(),
-        );
-        routes.extend(pages::maintenance::routes(controls));
+    } = daemon;
+    let mut tasks = JoinSet::new();
+
+    heartbeat::spawn(config, shared.clone(), credentials, &mut tasks)?;
+    secrets::start(
+        credentials.secrets.clone(),
+        shared.clone(),
+        events.clone(),
+        &mut tasks,
+    );
+    let state_dir = config.state_dir.clone();
+    tasks.spawn(own_disk::watch(state_dir, shared.clone(), events.clone()));
+    endpoint::refusals::start(endpoint.clone(), &mut tasks);
+
+    if let Some(alertmanagers) = alertmanagers.clone() {
+        compare::start(alertmanagers, endpoint.clone(), &mut tasks);
     }
-    if access.needs_login {
-        site = site.reload_guard(access.guard());
+    for webhook in &daemon.webhooks {
+        tasks.spawn(reactions::run(webhook.clone(), events.clone()));
     }
-    routes.into_iter().fold(site, Site::route)
+    partner::watch::spawn(config, credentials, shared, events, &mut tasks)?;
+    chain::start(
+        alertmanagers.clone(),
+        prometheus.clone(),
+        shared.clone(),
+        events.clone(),
+        &mut tasks,
+    );
+    scrapes::start(
+        prometheus.clone(),
+        shared.clone(),
+        events.clone(),
+        &mut tasks,
+    )
+    .await;
+    Ok(tasks)
 }
 
-/// The webhook endpoint, and the pages that change nothing.
-fn read_only_site(
-    shared: &Arc<Shared>,
-    secrets: &Arc<Secrets>,
-    ledger: &Arc<LedgerReader>,
-    endpoint: Arc<WebhookEndpoint>,
-    mutes: &Arc<Mutes>,
-) -> Site {
+/// The routes for Alertmanager, Prometheus, the partner and scripts.
+fn site(daemon: &Daemon<'_>, endpoint: Arc<WebhookEndpoint>, running: Running) -> Site {
+    let Daemon {
+        shared,
+        access,
+        ledger,
+        ..
+    } = daemon;
     let about = About {
         name: "gjallarhorn-router",
         version: env!("CARGO_PKG_VERSION"),
         about: "Sends alerts to Discord, mail, ntfy, Slack and Telegram without losing one.",
     };
     let health = Health::new(env!("CARGO_PKG_VERSION"));
-    let (metrics, ready, prefix) = (shared.clone(), shared.clone(), shared.clone());
-    Site::new(about)
-        .metrics(page(move || metrics_page::page(&metrics, &health)))
+    let (measured, ready, prefix) = (shared.clone(), shared.clone(), shared.clone());
+
+    let site = Site::new(about)
+        .metrics(page(move || metrics::page::page(&measured, &health)))
         .ready(Arc::new(move || {
             ready
                 .journal()
@@ -268,25 +233,17 @@ fn read_only_site(
                 .map_or(Ok(()), |reason| Err(format!("journal: {reason}")))
         }))
         .prefix(move || prefix.prefix())
+        .route(partner::endpoint::route(shared, &endpoint.authentication))
         .route(endpoint.senders_route())
         .route(endpoint.route())
-        .route(pages::status::route(shared, secrets, mutes))
-        .route(shown("/preview", shared, secrets, preview::page::page))
-        .route(pages::runbooks::route())
-        .route(ledger.route("/v1/ledger", since, |json| Answer::json(200, json)))
-}
+        .route(running.route(access))
+        .route(ledger.route("/v1/ledger", since, |json| Answer::json(200, json)));
 
-fn shown(
-    path: &str,
-    shared: &Arc<Shared>,
-    secrets: &Arc<Secrets>,
-    make: fn(&Shared, &Head) -> String,
-) -> Route {
-    let (shared, secrets) = (shared.clone(), secrets.clone());
-    Route::get(path, move |request| {
-        let page = secrets.scrub(&make(&shared, &request.head));
-        std::future::ready(pages::answer(page))
-    })
+    if access.needs_login {
+        site.reload_guard(access.guard())
+    } else {
+        site
+    }
 }
 
 /// `GET /v1/ledger?since=SEQ`: what happened, as JSON.

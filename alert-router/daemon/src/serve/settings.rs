@@ -15,16 +15,16 @@ use gjallarhorn_service::config::ConfigError;
 use gjallarhorn_service::http::WebConfig;
 use tracing::{error, warn};
 
-use super::reload::{Content, Source};
+use super::boot;
 use super::sockets::Sockets;
-use super::{boot, last_good};
-use crate::config::file::Config;
+use crate::config::source::{Content, Source};
+use crate::config::{Config, last_good};
 use crate::installation::machine;
 use crate::secrets::Credentials;
 
 /// All that can fail is in here, so that the parts of the router start with it.
 #[derive(Debug)]
-pub(crate) struct Settings {
+pub struct Settings {
     pub(super) content: Content,
     pub(super) credentials: Credentials,
     pub(super) web_config: Option<WebConfig>,
@@ -37,18 +37,20 @@ pub(crate) struct Settings {
 
 /// Where the settings come from.
 #[derive(Clone, Debug)]
-pub(crate) struct Loader {
-    pub(crate) source: Source,
+pub struct Loader {
+    /// The file and the flags.
+    pub source: Source,
     /// The value of `--web.config.file`.
-    pub(crate) web_file: Option<PathBuf>,
+    pub web_file: Option<PathBuf>,
 }
 
 /// Why the configuration is not used.
 #[derive(Debug)]
-pub(crate) struct Refusal {
-    pub(crate) error: anyhow::Error,
+pub struct Refusal {
+    /// In whole sentences.
+    pub error: anyhow::Error,
     /// The mistake is in the file itself.
-    pub(crate) is_in_file: bool,
+    pub is_in_file: bool,
     /// The file and its mistake, for a message. The error may quote a secret that was typed there.
     place: String,
 }
@@ -74,7 +76,7 @@ impl Refusal {
 
 impl Loader {
     /// The settings and the sockets for a start.
-    pub(crate) fn start(&self) -> Result<(Settings, Sockets), Refusal> {
+    pub fn start(&self) -> Result<(Settings, Sockets), Refusal> {
         let refusal = match self.accept(&self.source, Sockets::open) {
             Ok(started) => return Ok(started),
             Err(refusal) => refusal,

@@ -3,8 +3,9 @@
 use anyhow::Result;
 use gjallarhorn_service::http::Listeners;
 
+/// The sockets on which the router listens.
 #[derive(Debug)]
-pub(crate) struct Sockets {
+pub struct Sockets {
     listeners: Listeners,
     /// The value of `listen`; `None` if systemd has passed the sockets.
     addresses: Option<Vec<String>>,

@@ -5,18 +5,23 @@
 //! it is. To add a kind, write a folder whose section implements [`Section`] and [`setup::Kind`],
 //! and name it in this file. A section that lists its targets by name gets [`Section`] from the
 //! smaller trait `Named`.
+//!
+//! `setup` has what the kinds share of `setup`, and `chat` spaces the requests to Slack, Telegram and
+//! ntfy. Its field in `config/file.rs` makes a kind a key of the file.
 
 mod chat;
 mod form;
 mod section;
 pub mod setup;
 
-pub use section::{BoxFuture, Section, TestMessage};
-pub(crate) use section::{Gone, delivered, remote, stop_if_gone};
+pub(crate) use section::BoxFuture;
+pub(crate) use section::{Gone, remote};
+pub use section::{delivered, stop_if_gone};
+pub use section::{Section, TestMessage};
 
 pub mod discord;
 pub mod mail;
-pub mod ntfy;
+pub(crate) mod ntfy;
 pub mod preview;
 pub mod slack;
 pub mod telegram;

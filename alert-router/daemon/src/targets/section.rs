@@ -16,7 +16,7 @@ use crate::secrets::Credentials;
 use crate::worker::Workers;
 
 /// A future whose type is not named.
-pub type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
+pub(crate) type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
 
 /// The section of the configuration for one kind of target, with everything that differs between
 /// the kinds.
@@ -226,7 +226,7 @@ pub(crate) fn remote<'a>(
 }
 
 /// The result of a message that is no notification.
-pub(crate) fn delivered(outcome: Outcome) -> Result<()> {
+pub fn delivered(outcome: Outcome) -> Result<()> {
     match outcome {
         Outcome::Delivered { .. } => Ok(()),
         Outcome::Gone { reason } => bail!(Gone(reason)),
@@ -244,7 +244,7 @@ pub(crate) struct Gone(pub(crate) String);
 
 /// Stops a target if a request that is no notification has found it gone. The other targets are
 /// then told.
-pub(crate) async fn stop_if_gone(events: &EventSender, target: &TargetName, error: &anyhow::Error) {
+pub async fn stop_if_gone(events: &EventSender, target: &TargetName, error: &anyhow::Error) {
     if let Some(Gone(reason)) = error.downcast_ref() {
         let gone = Event::TargetGone {
             target: target.clone(),

@@ -35,7 +35,8 @@ pub trait Kind: Section {
 pub struct Given {
     /// The file that a flag names, or [`Given::ANSWER`]: errors name it.
     pub(crate) place: SecretFile,
-    pub(crate) secret: Secret,
+    /// What the file has, or what was typed.
+    pub secret: Secret,
 }
 
 impl Given {
@@ -44,7 +45,7 @@ impl Given {
 
     /// A secret that was typed.
     #[must_use]
-    pub(crate) fn typed(secret: Secret) -> Given {
+    pub fn typed(secret: Secret) -> Given {
         Given {
             place: SecretFile::new(Self::ANSWER),
             secret,
@@ -55,7 +56,7 @@ impl Given {
     ///
     /// # Errors
     /// The file cannot be read.
-    pub(crate) fn in_file(path: &Path) -> Result<Given> {
+    pub fn in_file(path: &Path) -> Result<Given> {
         let place = SecretFile::new(path.display().to_string());
         let secret = place.read(&environment)?;
         Ok(Given { place, secret })
@@ -70,19 +71,19 @@ impl Given {
 #[derive(Clone, Debug)]
 pub struct Setup {
     /// Whether a person may be asked.
-    pub(crate) asks: bool,
+    pub asks: bool,
     /// New secrets with the files that will contain them.
-    pub(crate) secrets: Vec<(PathBuf, Secret)>,
+    pub secrets: Vec<(PathBuf, Secret)>,
     /// The folder for these files.
-    pub(crate) folder: PathBuf,
+    pub folder: PathBuf,
     /// A secret that was typed before its kind of target was known. The next question for a secret
     /// takes it.
-    pub(crate) typed: Option<Secret>,
+    pub typed: Option<Secret>,
 }
 
 impl Setup {
     /// A run that stores new secrets beside `config_file`.
-    pub(crate) fn new(config_file: &Path, asks: bool) -> Setup {
+    pub fn new(config_file: &Path, asks: bool) -> Setup {
         Setup {
             asks,
             secrets: Vec::new(),
@@ -93,7 +94,7 @@ impl Setup {
 
     /// Gives `take` the secret in the file of a flag, or asks for one until `take` accepts it.
     /// `is_set`: there is one already.
-    pub(crate) fn secret(
+    pub fn secret(
         &mut self,
         flag: Option<&Path>,
         question: &str,
@@ -118,7 +119,7 @@ impl Setup {
     }
 
     /// Plans to write a secret into `file`, or into a file of our own if that is not a plain path.
-    pub(crate) fn store(&mut self, file: SecretFile, name: &str, given: &Given) -> SecretFile {
+    pub fn store(&mut self, file: SecretFile, name: &str, given: &Given) -> SecretFile {
         let file = if file.to_string().starts_with('/') {
             file
         } else {
@@ -130,7 +131,7 @@ impl Setup {
     }
 
     /// A file in our folder.
-    pub(crate) fn new_file(&self, name: &str) -> SecretFile {
+    pub fn new_file(&self, name: &str) -> SecretFile {
         SecretFile::new(self.folder.join(name).display().to_string())
     }
 }

@@ -11,10 +11,9 @@ use serde_json::Value;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 
-use crate::api::Api;
-use crate::api::Asked;
 use crate::api::alertmanager::Alertmanagers;
 use crate::api::prometheus::query_path;
+use crate::api::{Api, Asked};
 use crate::endpoint::DEFAULT_SENDER;
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
@@ -30,7 +29,7 @@ const ON_ITS_WAY: u8 = 3;
 
 /// Starts the questions. Without Alertmanagers it only ends what an earlier configuration has
 /// found.
-pub(super) fn start(
+pub(crate) fn start(
     alertmanagers: Option<Alertmanagers>,
     prometheus: Option<Api>,
     shared: Arc<Shared>,

@@ -12,8 +12,7 @@ use gjallarhorn_service::secret::{Secret, environment};
 use tokio::task::JoinSet;
 use tracing::warn;
 
-use crate::config::Heartbeat;
-use crate::config::file::Config;
+use crate::config::{Config, Heartbeat};
 use crate::secrets::Credentials;
 use crate::shared::Shared;
 
@@ -91,7 +90,7 @@ fn client_of(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<Client>
 ///
 /// # Errors
 /// A heartbeat would not get there.
-pub(crate) async fn check(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<String> {
+pub async fn check(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<String> {
     let url = credentials
         .secrets
         .get(&heartbeat.url_file)

@@ -10,7 +10,7 @@ use nix::sys::statvfs::{FsFlags, statvfs};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
-use super::last_good;
+use crate::config::last_good;
 use crate::event_loop::EventSender;
 use crate::installation::machine;
 use crate::journal::JournalError;
@@ -25,13 +25,15 @@ const LEAST_FREE_BYTES: u128 = 64 * 1024;
 
 /// What the file system says about itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Condition {
+pub enum Condition {
+    /// It has no room, or nearly none.
     Full,
+    /// It refuses to be written.
     ReadOnly,
 }
 
 /// `None` if the file system of a directory can be written, or does not say. Blocks.
-pub(crate) fn condition(folder: &Path) -> Option<Condition> {
+pub fn condition(folder: &Path) -> Option<Condition> {
     let system = statvfs(folder).ok()?;
     // After an error, newer versions of ext4 refuse to write without setting the flag.
     if system.flags().contains(FsFlags::ST_RDONLY) || last_good::is_read_only(folder) {
@@ -48,7 +50,7 @@ pub(crate) fn condition(folder: &Path) -> Option<Condition> {
 }
 
 /// Runs until it is aborted.
-pub(super) async fn watch(folder: PathBuf, shared: Arc<Shared>, events: EventSender) {
+pub(crate) async fn watch(folder: PathBuf, shared: Arc<Shared>, events: EventSender) {
     let look = || {
         let folder = folder.clone();
         spawn_blocking(move || condition(&folder))

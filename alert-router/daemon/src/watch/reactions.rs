@@ -40,7 +40,7 @@ struct Reader {
 
 /// Runs until it is aborted. It sends no request while reactions are off, or no message takes
 /// any.
-pub(super) async fn run(webhook: Webhook, events: EventSender) {
+pub(crate) async fn run(webhook: Webhook, events: EventSender) {
     let (target, asked) = (TargetName(webhook.name.clone()), BTreeMap::new());
     let mut reader = Reader {
         webhook,

@@ -25,8 +25,9 @@ use crate::journal::load::StoredRateLimit;
 use crate::journal::rows::{kind_words, outcome_words};
 use crate::secrets::Credentials;
 use crate::shared::Shared;
+pub(crate) use graphs::Posted;
 use graphs::Waiting;
-pub use graphs::{Draw, Graph, Posted};
+pub use graphs::{Draw, Graph};
 
 /// How often to look for something more important while a notification waits for the target's rate
 /// limits.
@@ -148,7 +149,7 @@ impl Workers {
     }
 
     /// Gives graphs to the messages of the workers that are started from now on.
-    pub fn draw_with(&mut self, draw: Option<Draw>) {
+    pub(crate) fn draw_with(&mut self, draw: Option<Draw>) {
         self.draw = draw;
     }
 

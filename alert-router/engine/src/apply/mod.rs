@@ -9,6 +9,8 @@
 //! index of the groups. `moved` follows an alert whose exporter has a new pod. `waits` delays the
 //! alerts about the router's own absence, and `hosts_away` the end of a message about several
 //! hosts. `resolution` decides whether an alert has ended, and how that is known.
+//!
+//! What a person does is in `acknowledge`, `reaction` and `maintenance`.
 
 mod acknowledge;
 mod changes;

@@ -259,7 +259,7 @@ impl Group {
 
     /// A new episode begins. Of the old messages only those are kept that still mute something.
     pub(super) fn stop_watching(&mut self) {
-        self.watched.retain(WatchedMessage::mutes);
+        self.watched.retain(|message| message.mute.is_some());
     }
 
     /// Whether reactions are about all alerts that decide about the reminders: the most severe

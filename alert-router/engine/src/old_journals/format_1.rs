@@ -125,7 +125,7 @@ pub(crate) fn is_checkpoint(bytes: &[u8]) -> bool {
 }
 
 /// Reads a checkpoint.
-pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
+pub(crate) fn state(bytes: &[u8]) -> Result<State, Error> {
     let mut lines = serde_json::Deserializer::from_slice(bytes);
     let head = Head::deserialize(&mut lines)?;
     let old = Checkpoint::deserialize(&mut lines)?.state;

@@ -1,4 +1,7 @@
 //! The policy: targets, routes, reminders and limits. The router makes it from its configuration.
+//!
+//! `route` says which targets get an alert, `inhibit_rule` which alerts explain others, and
+//! `reminders` and `quiet_hours` when one is repeated or waits.
 
 mod action_links;
 mod inhibit_rule;

@@ -4,6 +4,9 @@
 //! `discord` and `mail` make the messages, within the limits of each; `chat` makes paragraphs with
 //! styles, and `push` a title and plain text, for the other kinds of targets. `details` describes a
 //! group for its page. `escape` escapes text for Discord, and the template `mail.html` for a mail.
+//!
+//! `unknown` has the words for an alert without data, `muted` lists what does not ring, and `report`
+//! lays out the weekly report.
 
 mod action;
 mod chat;

@@ -4,6 +4,10 @@
 //! [`group`] contains the alerts of a group, [`target`] the state of a target and of its
 //! deliveries. `apply` changes the state, `plan` decides what to send next, `render` makes the
 //! messages.
+//!
+//! `inhibitions` finds the alerts that explain others, and `nodes` says how long one waits for its
+//! cause. `subject` says when an alert is about another disk or node, `mute` what a 🔕 covers, and
+//! `watched` which messages take reactions. `outage` remembers a dead Prometheus or Alertmanager.
 
 pub(crate) mod certainty;
 pub(crate) mod ended;

@@ -3,6 +3,9 @@
 //! Start at [`parse()`]. The model here is what the rest of the engine knows of a sender; the
 //! bytes' shape stays in `wire`. Nothing is judged here: what an alert means for a person is the
 //! state's business.
+//!
+//! `most_severe` keeps the worst alerts of a webhook that has too many, and `evidence` reads the
+//! annotation of that name.
 
 mod alert;
 pub(crate) mod evidence;

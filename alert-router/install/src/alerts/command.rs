@@ -4,17 +4,18 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_release::Destination;
 use gjallarhorn_service::runtime;
 
-use super::cli::{AlertsOptions, AlertsVerb, Options};
-use super::{FAILED, WRONG, complain, print, read_config, report, serve};
 use crate::alerts::remark::{Remark, Verdict};
 use crate::alerts::{self, Source, folder, list, prometheus, reload, review};
-use crate::config::file::Config;
+use crate::flags::{AlertsOptions, AlertsVerb, Options};
+use crate::outcome::{FAILED, WRONG, complain, read_config, report};
 
 /// Does what was asked.
-pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
+pub fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
     if matches!(flags.verb, Some(AlertsVerb::Schema)) {
         return report(alerts::schema());
     }
@@ -25,7 +26,7 @@ pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
     let Ok(source) = found.map_err(|error| complain(error.as_ref())) else {
         return WRONG.into();
     };
-    let Some(config) = read_config(&serve::source(options)) else {
+    let Some(config) = read_config(&options.source()) else {
         return WRONG.into();
     };
     let url = flags.prometheus.as_ref().or(config.prometheus.as_ref());
@@ -82,7 +83,7 @@ async fn apply(
 }
 
 /// `rules --plain`.
-pub(super) fn write_plain(options: &Options, to: &Destination) -> ExitCode {
+pub fn write_plain(options: &Options, to: &Destination) -> ExitCode {
     let found = Source::find(&alerts::beside(options.config.as_deref()));
     let Ok(source) = found.map_err(|error| complain(error.as_ref())) else {
         return WRONG.into();

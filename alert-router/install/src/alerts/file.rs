@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use anyhow::ensure;
+use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_rules::catalogue::{Alert, Catalogue};
 use gjallarhorn_rules::settings::{MAX_CASES, Setting, Settings};
 use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
-use super::catalogue::catalogue;
 use super::names::{listed, shown, suggestion};
 use super::setting::{Place, too_many};
 use super::value::{Any, Text, once};

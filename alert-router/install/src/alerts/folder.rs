@@ -12,7 +12,7 @@ use gjallarhorn_service::whole_file::{self, Access, Draft};
 use super::source::{RuleFile, file_name};
 
 /// The folder of the rule files. Everybody may read it, and Prometheus loads `*.yaml` from it.
-pub const FOLDER: &str = "/var/lib/gjallarhorn-rules";
+pub(crate) const FOLDER: &str = "/var/lib/gjallarhorn-rules";
 /// An empty file that says that the rule files beside it are not a person's own.
 const MARK: &str = ".gjallarhorn-alerts";
 
@@ -40,7 +40,7 @@ pub(super) fn differences<'a>(
 /// # Errors
 /// A file cannot be written, promtool refuses one, or without `force` a file of somebody else would
 /// be lost.
-pub fn write(folder: &Path, files: &[RuleFile], force: bool) -> Result<String> {
+pub(super) fn write(folder: &Path, files: &[RuleFile], force: bool) -> Result<String> {
     let (changed, unwanted) = differences(folder, files);
     let is_ours = force || folder == Path::new(FOLDER) || folder.join(MARK).exists();
     let mut lost = changed

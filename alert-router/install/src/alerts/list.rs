@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use anyhow::Result;
+use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::settings::Case;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::text::columns;
 
-use super::catalogue::catalogue;
 use super::file::key_of;
 use super::source::{SETTINGS, Source};
 
@@ -16,7 +16,7 @@ use super::source::{SETTINGS, Source};
 ///
 /// # Errors
 /// As [`catalogue`].
-pub fn table(source: &Source) -> Result<String> {
+pub(crate) fn table(source: &Source) -> Result<String> {
     let alerts = &catalogue()?.alerts;
     let files: BTreeSet<(&str, &str)> = alerts
         .values()

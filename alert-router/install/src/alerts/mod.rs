@@ -2,16 +2,19 @@
 //!
 //! [`Source`] reads the file, and `gjallarhorn_rules` makes the rules. [`folder`] writes them,
 //! [`reload`] has Prometheus load them, and [`review`] says whether they are in force.
+//!
+//! `command` is the verb `alerts`. `gjallarhorn_rules` finds the cases of a setting in `settings.rs`,
+//! and makes their rules in `custom.rs`. The Helm chart does the same in its templates.
 
-mod catalogue;
+pub mod command;
 mod file;
-pub mod folder;
+mod folder;
 pub mod list;
 mod names;
-pub mod prometheus;
-pub mod reload;
-pub mod remark;
-pub mod review;
+mod prometheus;
+mod reload;
+pub(crate) mod remark;
+pub(crate) mod review;
 mod schema;
 mod setting;
 mod source;
@@ -21,7 +24,7 @@ mod value;
 #[cfg(test)]
 mod tests;
 
-pub use catalogue::{catalogue, default_number};
-pub use folder::FOLDER;
+pub(crate) use folder::FOLDER;
 pub use schema::schema;
-pub use source::{LABEL, RuleFile, SETTINGS, Source, beside, rule_files};
+pub(crate) use source::{RuleFile, beside};
+pub use source::{SETTINGS, Source, rule_files};

@@ -1,6 +1,6 @@
 //! Names in messages.
 
-use crate::text::{first_names, printable};
+use gjallarhorn_daemon::text::{first_names, printable};
 
 /// A name less similar than this is not suggested (Jaro-Winkler similarity, 0 to 1).
 const MIN_SIMILARITY: f64 = 0.75;

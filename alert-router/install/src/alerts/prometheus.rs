@@ -4,6 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow};
+use gjallarhorn_daemon::api::prometheus::query;
+use gjallarhorn_daemon::api::prometheus_pages::{Group, Rules};
+use gjallarhorn_daemon::api::{Api, command_limits};
+use gjallarhorn_daemon::config::Config;
 use gjallarhorn_engine::Labels;
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::custom::{SETTING, recorded_settings};
@@ -12,10 +16,6 @@ use gjallarhorn_rules::settings::names_host;
 
 use super::names::{listed, shown, suggestion};
 use super::source::RuleFile;
-use crate::api::prometheus::query;
-use crate::api::prometheus_pages::{Group, Rules};
-use crate::api::{Api, command_limits};
-use crate::config::file::Config;
 
 /// The Prometheus at this URL, with the password that the configuration has for it.
 ///

@@ -4,13 +4,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_daemon::api::Api;
 
 use super::folder::{FOLDER, limited, outcome};
 use super::names::shown;
 use super::prometheus::{Difference, Loaded};
 use super::remark::{Remark, Verdict};
 use super::source::RuleFile;
-use crate::api::Api;
 
 /// How often Prometheus is asked after a signal, with a second in between.
 const TRIES: u32 = 20;
@@ -26,7 +26,7 @@ enum Told {
 
 /// Reloads Prometheus, by its API or as a service of this machine, and says whether it has these
 /// files.
-pub async fn reload(api: Option<&Api>, folder: &Path, files: &[RuleFile]) -> Remark {
+pub(super) async fn reload(api: Option<&Api>, folder: &Path, files: &[RuleFile]) -> Remark {
     let told = match tell(api, folder).await {
         Ok(told) => told,
         Err(error) => return Verdict::NotInForce.because(format!("{error:#}")),

@@ -2,7 +2,7 @@
 
 /// What a remark means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// Prometheus was seen to have the rules of the settings.
     InForce,
     /// A setting may not do what was meant.
@@ -15,7 +15,7 @@ pub enum Verdict {
 
 /// One thing that was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Remark {
+pub(crate) struct Remark {
     /// What it means.
     pub verdict: Verdict,
     /// What was found, and what to do.

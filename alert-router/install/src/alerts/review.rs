@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use gjallarhorn_daemon::api::Api;
+use gjallarhorn_daemon::catalogue::catalogue;
+use gjallarhorn_daemon::config::Config;
 use gjallarhorn_rules::settings::{Case, Scope, Setting, Settings, names_host};
 
-use super::catalogue::catalogue;
 use super::folder::{FOLDER, differences};
 use super::list::applies_to;
 use super::prometheus::{Difference, Known, Loaded, Named, api_at};
 use super::remark::{Remark, Verdict};
 use super::source::Source;
 use super::unwatched;
-use crate::api::Api;
-use crate::config::file::Config;
 
 const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 
@@ -105,7 +105,7 @@ async fn on_disk(source: &Source, why: &str) -> Result<Vec<Remark>> {
 ///
 /// # Errors
 /// The program was built with damaged files.
-pub async fn doubts(source: &Source, api: Option<&Api>) -> Result<Vec<Remark>> {
+pub(crate) async fn doubts(source: &Source, api: Option<&Api>) -> Result<Vec<Remark>> {
     let mut remarks = overtaken(&source.settings)?;
     if let Some(api) = api {
         let names = source

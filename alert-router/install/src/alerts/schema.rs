@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 
 use anyhow::Result;
+use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::settings::SEVERITIES;
 use serde_json::{Map, Value, json};
 
-use super::catalogue::catalogue;
 use super::file::files_of;
 use super::setting::Place;
 

@@ -3,19 +3,15 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_daemon::catalogue::{LABEL, catalogue};
 use gjallarhorn_rules::settings::Settings;
 use gjallarhorn_rules::{SETS, joined, plain};
 use gjallarhorn_service::config::{self, ConfigError};
 
-use super::catalogue::catalogue;
 use super::file::File;
 
 /// The file with the alert settings.
 pub const SETTINGS: &str = "/etc/gjallarhorn/alerts.yaml";
-
-/// The label that every alert of these rule files has, so that a route of Alertmanager can tell
-/// them from those of others.
-pub const LABEL: (&str, &str) = ("rules", "gjallarhorn");
 
 /// A rule file for Prometheus.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +33,7 @@ pub struct Source {
 
 /// The settings that belong to a configuration file of the router, or to the usual one.
 #[must_use]
-pub fn beside(configuration: Option<&Path>) -> PathBuf {
+pub(crate) fn beside(configuration: Option<&Path>) -> PathBuf {
     configuration
         .unwrap_or(Path::new(SETTINGS))
         .with_file_name("alerts.yaml")

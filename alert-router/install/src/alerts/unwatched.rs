@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use gjallarhorn_daemon::api::Api;
+use gjallarhorn_daemon::api::prometheus::query;
+use gjallarhorn_daemon::config::{Partner, PartnerRole};
+use gjallarhorn_daemon::names::{short, without_port};
+
 use super::names::listed;
 use super::prometheus::Loaded;
 use super::remark::{Remark, Verdict};
-use crate::api::Api;
-use crate::api::prometheus::query;
-use crate::config::{Partner, PartnerRole};
-use crate::names::{short, without_port};
 
 /// The exporters that answer, and have had the time to read their disks. The chart's pods for
 /// backups and the quorum are no hosts.

@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
+use gjallarhorn_daemon::config::Config;
 use gjallarhorn_service::runtime;
 
 use super::finding::{Finding, Kind};
 use crate::alerts::remark::{Remark, Verdict};
 use crate::alerts::{self, Source, review};
-use crate::config::file::Config;
-use crate::verbs::cli::CheckOptions;
+use crate::flags::CheckOptions;
 
 /// Says nothing if there are no settings, and every host has data for its alerts.
 pub(super) fn look(config: &Config, file: Option<&Path>, flags: &CheckOptions) -> Vec<Finding> {

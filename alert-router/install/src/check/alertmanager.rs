@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result};
+use gjallarhorn_daemon::api::{Api, alertmanager as api};
 use gjallarhorn_engine::Labels;
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -11,7 +12,6 @@ use serde::de::IgnoredAny;
 use super::routes::{Route, Written};
 use super::server::{configuration, date};
 use super::shipped::{WATCHDOG, is_ours};
-use crate::api::{Api, alertmanager as api};
 
 /// Its configuration and state.
 #[derive(Clone, Debug, Default)]
@@ -51,7 +51,7 @@ struct Config {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Receiver {
-    pub(super) name: String,
+    pub(crate) name: String,
     pub(super) webhook_configs: Vec<Webhook>,
     pub(super) discord_configs: Vec<IgnoredAny>,
 }
@@ -101,7 +101,7 @@ impl Webhook {
 pub(super) struct Alert {
     pub(super) fingerprint: String,
     pub(super) labels: Labels,
-    annotations: Labels,
+    pub(crate) annotations: Labels,
     pub(super) starts_at: Timestamp,
     receivers: Vec<api::Receiver>,
     status: api::Status,

@@ -5,26 +5,26 @@ use std::time::Duration;
 
 use anyhow::Result;
 use gjallarhorn_client::Method;
+use gjallarhorn_daemon::api::{Api, command_limits};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::control::overview::{self, Overview};
+use gjallarhorn_daemon::endpoint::arrivals::{Report, SenderReport};
+use gjallarhorn_daemon::names::DEFAULT_SENDER;
+use gjallarhorn_daemon::secrets::Credentials;
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_daemon::text::shown;
 use gjallarhorn_text::duration::{exact, rounded};
 use tokio::time::{Instant, sleep};
 
 use super::alertmanager::{self, Alertmanager};
 use super::finding::{Finding, Kind, Tally, are_clean};
-use super::missing::Sight;
-use super::proof;
+use super::missing::{self, Sight};
 use super::server::address;
-use super::{missing, prometheus, rules, scrapes, unscraped};
-use crate::api::{Api, command_limits};
-use crate::arrivals::{Report, SenderReport};
-use crate::config::file::Config;
-use crate::names::DEFAULT_SENDER;
-use crate::pages::overview::{self, Overview};
-use crate::secrets::Credentials;
-use crate::serve::reload::DEFAULT_FILE;
-use crate::text::shown;
-use crate::verbs::cli::{CheckOptions, Options};
-use crate::verbs::system::Unit;
-use crate::verbs::{local, print};
+use super::{prometheus, proof, rules, scrapes, unscraped};
+use crate::flags::{CheckOptions, Options};
+use crate::local;
+use crate::stack::system::Unit;
 
 /// Between two questions while waiting.
 const PAUSE: Duration = Duration::from_secs(2);

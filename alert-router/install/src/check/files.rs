@@ -3,6 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::watch::own_disk::{self, Condition};
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::http::WebConfig;
 use gjallarhorn_service::state::may_write;
@@ -10,9 +13,6 @@ use nix::unistd::{AccessFlags, eaccess, geteuid};
 
 use super::finding::{Finding, Tally};
 use super::service_user::ServiceUser;
-use crate::config::file::Config;
-use crate::serve::own_disk::{self, Condition};
-use crate::serve::reload::DEFAULT_FILE;
 
 /// Looks at the state directory and at all files, which this process has read already. `file` has
 /// the configuration.

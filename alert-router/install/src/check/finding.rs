@@ -1,9 +1,8 @@
 //! What `check` has to say, and how it is printed.
 
 use anyhow::Result;
-
-use crate::text::{first_names, shown};
-use crate::verbs::print;
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_daemon::text::{first_names, shown};
 
 pub(super) const SETUP: &str = "sudo gjallarhorn-router setup";
 

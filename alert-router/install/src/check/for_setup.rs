@@ -1,13 +1,13 @@
 //! The parts of `check` that `setup` runs at its end.
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::Config;
 use gjallarhorn_service::runtime;
 
 use super::chain::Chain;
 use super::finding::{Kind, Tally};
 use super::services;
-use crate::config::file::Config;
-use crate::verbs::cli::{CheckOptions, Options};
+use crate::flags::{CheckOptions, Options};
 
 /// Prints the mistakes in the Prometheus of a configuration, and returns how many there are.
 pub(crate) fn mistakes_of_prometheus(config: &Config) -> Result<usize> {

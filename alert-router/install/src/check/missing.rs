@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::endpoint::arrivals::{Refused, Report};
+use gjallarhorn_daemon::names::{is_this_machine, port_of, without_port};
+use gjallarhorn_daemon::text::shown;
 use gjallarhorn_text::duration::rounded;
 
 use super::alertmanager::{Alertmanager, Webhook};
 use super::finding::{Finding, names};
 use super::routing::is_endpoint;
 use super::server::address;
-use crate::arrivals::{Refused, Report};
-use crate::config::file::Config;
-use crate::names::{is_this_machine, port_of, without_port};
-use crate::text::shown;
-use crate::verbs::receiver::route_and_receiver;
+use crate::stack::receiver::route_and_receiver;
 
 /// All that is known.
 #[derive(Clone, Copy, Debug)]

@@ -3,13 +3,17 @@
 //! With the URLs of Prometheus and Alertmanager, [`chain`] follows an alert from its rule to the
 //! running router. What these servers answer is not trusted: it is limited, and cleaned before it
 //! is shown. What cannot be seen is called "not checked".
+//!
+//! `chain` follows an alert: `scrapes`, `unscraped` and `rules` judge Prometheus, `routes` and
+//! `routing` judge Alertmanager, and `proof` waits for the Watchdog alert. `files` and `services`
+//! judge this machine. Each returns a `finding` for each mistake.
 
 mod alert_settings;
 mod alertmanager;
 mod chain;
 mod files;
 mod finding;
-pub(super) mod for_setup;
+pub(crate) mod for_setup;
 mod missing;
 mod partner;
 mod prometheus;
@@ -32,16 +36,18 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
 use gjallarhorn_client::Proxies;
+use gjallarhorn_daemon::api::{command_limits, plain_page};
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::config::{Config, last_good};
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_daemon::watch::heartbeat;
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::environment;
 use nix::sys::statfs::{FsType, statfs};
 
-use super::cli::{CheckOptions, Options};
-use super::{FAILED, WRONG, complain, print, read_config, running, serve, setup};
-use crate::api::{command_limits, plain_page};
-use crate::config::file::Config;
-use crate::serve::reload::DEFAULT_FILE;
-use crate::serve::{heartbeat, last_good};
+use crate::flags::{CheckOptions, Options};
+use crate::outcome::{FAILED, WRONG, complain, read_config};
+use crate::{running, setup};
 use chain::Chain;
 use finding::{Finding, Tally};
 
@@ -56,7 +62,7 @@ is enough";
 /// Checks everything that can be checked without sending anything.
 #[must_use]
 pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
-    let source = serve::source(options);
+    let source = options.source();
     let Some(config) = read_config(&source) else {
         return WRONG.into();
     };

@@ -1,16 +1,15 @@
 //! Whether the partner is seen, and could take over.
 
+use gjallarhorn_daemon::config::{Config, Partner};
+use gjallarhorn_daemon::endpoint::SENDERS_PATH;
+use gjallarhorn_daemon::endpoint::arrivals::Report;
+use gjallarhorn_daemon::partner::client::PartnerClient;
+use gjallarhorn_daemon::partner::endpoint::Body;
+use gjallarhorn_daemon::secrets::Credentials;
+use gjallarhorn_daemon::text::shown;
 use gjallarhorn_text::duration::rounded;
 
 use super::finding::{Finding, names};
-use crate::arrivals::Report;
-use crate::config::Partner;
-use crate::config::file::Config;
-use crate::endpoint::SENDERS_PATH;
-use crate::partner::client::PartnerClient;
-use crate::partner::endpoint::Body;
-use crate::secrets::Credentials;
-use crate::text::shown;
 
 /// Within so many seconds a router gets the Watchdog alert.
 const WATCHDOG: u64 = 5 * 60;

@@ -4,18 +4,18 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::{Result, bail};
+use gjallarhorn_daemon::api::Api;
+use gjallarhorn_daemon::api::prometheus::query_path;
+use gjallarhorn_daemon::api::prometheus_pages::{
+    ActiveTargets, Alertmanager, Alertmanagers, Answer, Configuration, Found, Group, Page as _,
+    Rules, Runtime, Target, TargetLabels,
+};
+use gjallarhorn_daemon::text::shown;
 use serde::Deserialize;
 
 use super::finding::{Finding, names};
 use super::server::{address, configuration, date};
-use crate::api::Api;
-use crate::api::prometheus::query_path;
-use crate::api::prometheus_pages::{
-    ActiveTargets, Alertmanager, Alertmanagers, Answer, Configuration, Found, Group, Page as _,
-    Rules, Runtime, Target, TargetLabels,
-};
-use crate::text::shown;
-use crate::verbs::prometheus_version::too_old_server;
+use crate::stack::prometheus_version::too_old_server;
 
 /// How long it may take to list targets and Alertmanagers after a reload.
 const DISCOVERY: Duration = Duration::from_secs(7);

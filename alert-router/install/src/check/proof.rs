@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use gjallarhorn_daemon::endpoint::arrivals::{Report, SenderReport};
 use gjallarhorn_text::duration::{exact, rounded};
 
 use super::alertmanager::{Alert, Alertmanager};
@@ -14,7 +15,6 @@ use super::missing::{self, Sight, no_receiver};
 use super::routes::{Known, Route};
 use super::routing::{self, Alerts, Own, is_endpoint};
 use super::server::address;
-use crate::arrivals::{Report, SenderReport};
 
 /// The longest interval of the Watchdog, in seconds. The router needs it to tell an outage from a
 /// recovery.

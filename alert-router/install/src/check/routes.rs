@@ -6,11 +6,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use gjallarhorn_daemon::config::matchers::matcher;
 use gjallarhorn_engine::{Labels, Matcher};
 use serde::Deserialize;
 
 use super::server::seconds;
-use crate::config::matchers::matcher;
 
 /// A route as Alertmanager shows it.
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use gjallarhorn_daemon::catalogue::LABEL;
+use gjallarhorn_daemon::text::shown;
 use gjallarhorn_engine::Labels;
 use gjallarhorn_text::duration::exact;
 
@@ -10,8 +12,6 @@ use super::alertmanager::{Alertmanager, Receiver};
 use super::finding::{Finding, Kind, names};
 use super::routes::{Condition, Known, Route};
 use super::shipped::{self, ALERTS, WATCHDOG};
-use crate::alerts::LABEL;
-use crate::text::shown;
 
 /// The longest `repeat_interval`, in seconds, with which a critical alert reminds in time.
 const LONGEST_REPEAT: u64 = 4 * 3600;
@@ -41,7 +41,7 @@ impl Own<'_> {
 /// The shipped alerts as Alertmanager would get them.
 #[derive(Debug)]
 pub(super) struct Alerts {
-    alerts: Vec<(&'static str, Labels)>,
+    pub(crate) alerts: Vec<(&'static str, Labels)>,
     open: BTreeSet<String>,
 }
 

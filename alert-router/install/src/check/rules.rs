@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use gjallarhorn_daemon::api::prometheus_pages::{Group, Rule};
+use gjallarhorn_daemon::text::shown;
 use gjallarhorn_text::duration::exact;
 
 use super::finding::{Finding, names};
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
-use crate::api::prometheus_pages::{Group, Rule};
-use crate::text::shown;
 
 /// The longest interval of scrapes and evaluations with which the rules work, in seconds.
 pub(super) const LONGEST_INTERVAL: u64 = 120;

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use gjallarhorn_daemon::api::prometheus_pages::{Origin, Target, TargetLabels};
+use gjallarhorn_daemon::names::{is_host, is_ip, short, without_port};
+use gjallarhorn_daemon::text::shown;
 use gjallarhorn_text::duration::exact;
 
 use super::finding::{Finding, Kind, SETUP, names};
 use super::prometheus::{Prometheus, Series};
 use super::rules::LONGEST_INTERVAL;
 use super::server::{address, seconds};
-use crate::api::prometheus_pages::{Origin, Target, TargetLabels};
-use crate::names::{is_host, is_ip, short, without_port};
-use crate::text::shown;
-use crate::verbs::pods::{BACKUP, Pod};
+use crate::stack::pods::{BACKUP, Pod};
 
 /// The rules need these in the names of the jobs.
 pub(super) const JOB: &str = "gjallarhorn-exporter";
@@ -293,7 +293,7 @@ mod tests {
     use serde_json::{from_value, json};
 
     use super::*;
-    use crate::verbs::pods::QUORUM;
+    use crate::stack::pods::QUORUM;
 
     #[test]
     fn an_exporter_that_refuses_prometheus_is_not_called_stopped() {

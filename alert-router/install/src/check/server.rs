@@ -56,5 +56,5 @@ pub(super) fn seconds(text: &str) -> Option<u64> {
 
 /// `HOST:PORT` of a URL; empty if it is none.
 pub(super) fn address(url: &str) -> String {
-    crate::names::address(url).unwrap_or_default()
+    gjallarhorn_daemon::names::address(url).unwrap_or_default()
 }

@@ -1,10 +1,11 @@
 //! The services of this machine: whether they come back after a reboot, and what other machines can
 //! do with them.
 
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::names::{host_of, is_this_machine, port_of, short, without_port};
+
 use super::finding::{Finding, Kind};
-use crate::config::file::Config;
-use crate::names::{host_of, is_this_machine, port_of, short, without_port};
-use crate::verbs::system::{
+use crate::stack::system::{
     ALERTMANAGER_UNITS, CommandLine, NODE_EXPORTER_UNITS, PROMETHEUS_UNITS, Unit, hostname,
 };
 

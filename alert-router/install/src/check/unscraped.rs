@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use gjallarhorn_daemon::api::prometheus_pages::Target;
+use gjallarhorn_daemon::api::{plain_page, within};
+use gjallarhorn_daemon::names::{bare, is_host, is_ip, short, without_port};
+use gjallarhorn_daemon::text::shown;
 use tokio::task::JoinSet;
 
 use super::finding::{Finding, Kind, names};
 use super::prometheus::Prometheus;
 use super::scrapes::JOB;
 use super::server::address;
-use crate::api::prometheus_pages::Target;
-use crate::api::{plain_page, within};
-use crate::names::{bare, is_host, is_ip, short, without_port};
-use crate::text::shown;
-use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
+use crate::stack::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
 
 /// The most ports that are asked. They are asked at the same time.
 const MAX_PORTS: usize = 256;
@@ -166,8 +166,8 @@ mod tests {
     use serde_json::{from_value, json};
 
     use super::*;
-    use crate::verbs::check::finding::SETUP;
-    use crate::verbs::pods::BACKUP;
+    use crate::check::finding::SETUP;
+    use crate::stack::pods::BACKUP;
 
     /// Each target has a job, an instance, an address and its health.
     fn scraping(targets: &[[&str; 4]]) -> Prometheus {

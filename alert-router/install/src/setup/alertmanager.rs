@@ -1,7 +1,8 @@
 //! What Alertmanager needs to send its alerts to this router.
 
-use crate::config::file::Config;
-use crate::verbs::receiver::{TOKEN_FILE, route_and_receiver, url};
+use gjallarhorn_daemon::config::Config;
+
+use crate::stack::receiver::{TOKEN_FILE, route_and_receiver, url};
 
 /// The commands and the text for `alertmanager.yml`.
 #[must_use]

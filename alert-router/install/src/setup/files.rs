@@ -5,19 +5,17 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, anyhow, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use gjallarhorn_daemon::config::edit::{Edited, Left, change};
+use gjallarhorn_daemon::config::source::Source;
+use gjallarhorn_daemon::config::{self, Config};
+use gjallarhorn_daemon::targets::setup::Setup;
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_service::secret::Secret;
 use gjallarhorn_setup::disk;
 use gjallarhorn_setup::plan::{self, Kind};
 use nix::unistd::Group;
 use ring::rand::{SecureRandom as _, SystemRandom};
 use serde::{Deserialize, Serialize};
-
-use crate::config;
-use crate::config::edit::{Edited, Left, change};
-use crate::config::file::Config;
-use crate::serve::reload::Source;
-use crate::targets::setup::Setup;
-use crate::verbs::print;
 
 /// The group of the service. It may read the secrets.
 const GROUP: &str = "gjallarhorn";

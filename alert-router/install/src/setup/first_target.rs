@@ -1,11 +1,10 @@
 //! One question for the first target. The answer shows of which kind it is.
 
 use anyhow::{Result, bail};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::targets::setup::{Kind as _, Setup};
+use gjallarhorn_daemon::terminal::{ask, ask_secret, print};
 use gjallarhorn_service::secret::Secret;
-
-use crate::config::file::Config;
-use crate::targets::setup::{Kind as _, Setup};
-use crate::terminal::{ask, ask_secret, print};
 
 const CHOICES: &str = "
 Where should alerts go? Paste one of these:
@@ -85,7 +84,7 @@ fn mail(config: &mut Config, setup: &mut Setup, address: &str) -> Result<()> {
         "Password"
     };
     setup.typed = ask_secret(&format!("{kind} of {address}"), "none")?;
-    let mut flags = crate::config::TargetFlags::default().mail;
+    let mut flags = gjallarhorn_daemon::config::TargetFlags::default().mail;
     flags.mail_username = setup.typed.is_some().then(|| address.to_owned());
     (flags.mail_server, flags.mail_to) = (Some(server), Some(address.to_owned()));
     config.mail.set_up(&flags, setup)

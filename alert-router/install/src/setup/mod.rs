@@ -7,6 +7,9 @@
 //!
 //! With the names of hosts, [`host`] sets up Prometheus, Alertmanager and Grafana on this machine
 //! too.
+//!
+//! With hosts, `host` sets up Prometheus and Alertmanager too. The daemon's `config/edit.rs` says
+//! which sections of the router's file are changed, and `gjallarhorn_setup` how any file is.
 
 mod alertmanager;
 mod files;
@@ -22,18 +25,20 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Result, bail, ensure};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::config::edit::{change, without_sections_of_setup};
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::targets::setup::Setup;
+use gjallarhorn_daemon::terminal::{ask_yes, print};
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_setup::plan::{self, Kind};
 use gjallarhorn_setup::{apply, disk, show};
 
-use super::cli::{Options, SetupOptions};
-use super::{FAILED, WRONG, exit_code, print, read_config, send_test, system};
-use crate::config::edit::{change, without_sections_of_setup};
-use crate::config::file::Config;
-use crate::serve::reload::DEFAULT_FILE;
-use crate::targets::setup::Setup;
-use crate::terminal::ask_yes;
+use crate::flags::{Options, SetupOptions};
+use crate::outcome::{FAILED, WRONG, exit_code, read_config};
+use crate::send_test;
+use crate::stack::system;
 use files::{File, HEADER, Reader};
 pub(super) use host::{is_set_up, outdated};
 

@@ -4,11 +4,10 @@ use std::io::{IsTerminal as _, stdin};
 use std::path::Path;
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::terminal::{ask_yes, print};
 use gjallarhorn_service::config::parse;
 use gjallarhorn_setup::{disk, yaml};
-
-use crate::config::file::Config;
-use crate::terminal::{ask_yes, print};
 
 const ABOUT_REACTIONS: &str = "\
 Away from home, you can react to an alert in Discord: 👀 pauses its reminders for a day, and 🔕 mutes it until it is fixed.

@@ -2,13 +2,12 @@
 //! `--witness`.
 
 use anyhow::{Context, Result, bail, ensure};
+use gjallarhorn_daemon::config::{Config, Partner, PartnerRole};
+use gjallarhorn_daemon::names::{host_of, is_host, is_this_machine};
+use gjallarhorn_daemon::targets::setup::{Given, Setup};
+use gjallarhorn_daemon::terminal::ask_secret;
 
-use crate::config::file::Config;
-use crate::config::{Partner, PartnerRole};
-use crate::names::{host_of, is_host, is_this_machine};
-use crate::targets::setup::{Given, Setup};
-use crate::terminal::ask_secret;
-use crate::verbs::cli::SetupOptions;
+use crate::flags::SetupOptions;
 
 /// Sets the section `partner` as the flags say. A new standby gets the token of its primary.
 ///

@@ -1,15 +1,14 @@
 //! What `setup` asks. A flag answers a question beforehand, and `--yes` leaves out the others.
 
 use anyhow::{Result, bail};
+use gjallarhorn_daemon::config::{Config, Heartbeat};
+use gjallarhorn_daemon::targets::setup::{Given, Setup};
+use gjallarhorn_daemon::terminal::{ask_yes, print};
+use gjallarhorn_daemon::watch::heartbeat;
 use gjallarhorn_service::runtime;
 
 use super::{partner, servers};
-use crate::config::Heartbeat;
-use crate::config::file::Config;
-use crate::serve::heartbeat;
-use crate::targets::setup::{Given, Setup};
-use crate::terminal::{ask_yes, print};
-use crate::verbs::cli::{Options, SetupOptions};
+use crate::flags::{Options, SetupOptions};
 
 /// What to try if the phone was silent.
 pub(super) const DID_NOT_RING: &str = "\

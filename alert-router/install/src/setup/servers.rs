@@ -3,15 +3,13 @@
 
 use anyhow::Result;
 use gjallarhorn_client::Settings;
+use gjallarhorn_daemon::api::prometheus_pages::{Build, Page as _};
+use gjallarhorn_daemon::api::{Api, alertmanager};
+use gjallarhorn_daemon::config::{Access, Config};
+use gjallarhorn_daemon::terminal::{ask, print};
 use gjallarhorn_service::runtime;
 
-use crate::api::prometheus_pages::{Build, Page as _};
-use crate::api::{Api, alertmanager};
-use crate::config::Access;
-use crate::config::file::Config;
-use crate::terminal::ask;
-use crate::verbs::print;
-use crate::verbs::receiver::url;
+use crate::stack::receiver::url;
 
 /// A server, its usual port, and a path that only it has.
 struct Server {

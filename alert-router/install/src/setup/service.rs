@@ -4,13 +4,14 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_client::{Method, Request};
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::config::{Config, last_good};
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_service::runtime;
 
-use crate::config::file::Config;
-use crate::serve::last_good;
-use crate::serve::reload::DEFAULT_FILE;
-use crate::verbs::cli::Options;
-use crate::verbs::{local, print, running, system};
+use crate::flags::Options;
+use crate::stack::system;
+use crate::{local, running};
 
 /// The unit of the package.
 pub(super) const UNIT: &str = "gjallarhorn-router.service";

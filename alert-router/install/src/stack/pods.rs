@@ -1,45 +1,45 @@
 //! The chart's pods that run one role on a port of their node, beside the node's exporter.
 
-use crate::names::without_port;
+use gjallarhorn_daemon::names::without_port;
 
 /// One kind of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Pod {
-    pub(super) role: &'static str,
+pub(crate) struct Pod {
+    pub(crate) role: &'static str,
     /// The label `job`, as the chart has it.
-    pub(super) job: &'static str,
+    pub(crate) job: &'static str,
     port: u16,
 }
 
-pub(super) const QUORUM: Pod = Pod {
+pub(crate) const QUORUM: Pod = Pod {
     role: "quorum",
     job: "gjallarhorn-exporter-quorum",
     port: 19137,
 };
-pub(super) const BACKUP: Pod = Pod {
+pub(crate) const BACKUP: Pod = Pod {
     role: "backup",
     job: "gjallarhorn-exporter-backup",
     port: 19138,
 };
-pub(super) const PODS: [Pod; 2] = [QUORUM, BACKUP];
+pub(crate) const PODS: [Pod; 2] = [QUORUM, BACKUP];
 
 /// How many seconds one may take to answer. A firewall may drop the request.
-pub(super) const DEADLINE_SECONDS: u64 = 5;
+pub(crate) const DEADLINE_SECONDS: u64 = 5;
 
 impl Pod {
     /// The kind that is scraped with this label `job`.
-    pub(super) fn of_job(job: &str) -> Option<Pod> {
+    pub(crate) fn of_job(job: &str) -> Option<Pod> {
         PODS.into_iter().find(|pod| pod.job == job)
     }
 
     /// Its `HOST:PORT` on the host of another `HOST:PORT`.
-    pub(super) fn beside(self, address: &str) -> String {
+    pub(crate) fn beside(self, address: &str) -> String {
         format!("{}:{}", without_port(address), self.port)
     }
 
     /// Whether its role has found what it watches, by a page of metrics. `None` if that page is not
     /// of an exporter with its role.
-    pub(super) fn is_active_on(self, page: &str) -> Option<bool> {
+    pub(crate) fn is_active_on(self, page: &str) -> Option<bool> {
         let start = format!("gjallarhorn_role_active{{role=\"{}\"}} ", self.role);
         let value = page.lines().find_map(|line| line.strip_prefix(&start))?;
         Some(value == "1")

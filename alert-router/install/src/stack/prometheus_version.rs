@@ -1,7 +1,7 @@
 //! Whether a Prometheus can load the rules, and an Alertmanager what `setup` writes.
 
-use crate::api::prometheus_pages::{Build, FORMAT_QUERY};
-use crate::api::{Api, WrongStatus};
+use gjallarhorn_daemon::api::prometheus_pages::{Build, FORMAT_QUERY};
+use gjallarhorn_daemon::api::{Api, WrongStatus};
 
 /// 2.38 is the first release with the template function `toTime`. An older one refuses a rule file
 /// that uses it.
@@ -9,7 +9,7 @@ const OLDEST_MINOR: u32 = 38;
 const SYSTEMS: &str = "Debian 12, Ubuntu 24.04 and Raspberry Pi OS 12 have such a version. An older system can still run the exporter";
 
 /// [`too_old`] for a running server; `None` also if its age is not known.
-pub(super) async fn too_old_server(server: &Api) -> Option<String> {
+pub(crate) async fn too_old_server(server: &Api) -> Option<String> {
     let build: Build = server.ask().await.ok()?;
     // Another server with this API only imitates a version.
     if build.go_version.is_empty() {
@@ -27,7 +27,7 @@ pub(super) async fn too_old_server(server: &Api) -> Option<String> {
 
 /// What to tell a person about a version such as `2.31.2+ds1-1ubuntu1`; `None` if it is new enough,
 /// or is not one of Prometheus 2.
-pub(super) fn too_old(version: &str) -> Option<String> {
+pub(crate) fn too_old(version: &str) -> Option<String> {
     let minor: u32 = version
         .strip_prefix("2.")?
         .split('.')
@@ -44,7 +44,7 @@ fn advice(which: &str) -> String {
 }
 
 /// [`too_old`] for Alertmanager. 0.25 is the first release that reads a mail password from a file.
-pub(super) fn too_old_alertmanager(version: &str) -> Option<String> {
+pub(crate) fn too_old_alertmanager(version: &str) -> Option<String> {
     let minor = version.strip_prefix("0.")?.split('.').next()?;
     if minor.parse::<u32>().ok()? >= 25 {
         return None;

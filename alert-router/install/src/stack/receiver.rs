@@ -3,10 +3,10 @@
 
 use std::net::{Ipv4Addr, UdpSocket};
 
-use crate::config::file::Config;
+use gjallarhorn_daemon::config::Config;
 
 /// Where Alertmanager finds its copy of the token.
-pub(super) const TOKEN_FILE: &str = "/etc/alertmanager/gjallarhorn-token";
+pub(crate) const TOKEN_FILE: &str = "/etc/alertmanager/gjallarhorn-token";
 
 /// Route and receiver for this router, as in `deploy/alertmanager/alertmanager.yml`.
 pub(crate) fn route_and_receiver(config: &Config) -> String {
@@ -29,7 +29,7 @@ receivers:
 }
 
 /// The URL at which other machines reach the router, or this one if it listens only here.
-pub(super) fn url(config: &Config) -> String {
+pub(crate) fn url(config: &Config) -> String {
     let local = format!("http://{}", config.local_address());
     if !config.is_open() {
         return local;

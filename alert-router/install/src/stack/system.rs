@@ -3,16 +3,16 @@
 use std::path::PathBuf;
 
 use gjallarhorn_service::bounded;
-pub(super) use gjallarhorn_setup::system::{restart, run, systemctl, until};
+pub(crate) use gjallarhorn_setup::system::{restart, run, systemctl, until};
 
-pub(super) use crate::names::hostname;
-use crate::names::{is_this_machine, without_port};
+pub(crate) use gjallarhorn_daemon::names::hostname;
+use gjallarhorn_daemon::names::{is_this_machine, without_port};
 
 /// The names that the services of the three servers usually have, Debian's first.
-pub(super) const PROMETHEUS_UNITS: &[&str] = &["prometheus.service"];
-pub(super) const ALERTMANAGER_UNITS: &[&str] =
+pub(crate) const PROMETHEUS_UNITS: &[&str] = &["prometheus.service"];
+pub(crate) const ALERTMANAGER_UNITS: &[&str] =
     &["prometheus-alertmanager.service", "alertmanager.service"];
-pub(super) const NODE_EXPORTER_UNITS: &[&str] = &[
+pub(crate) const NODE_EXPORTER_UNITS: &[&str] = &[
     "prometheus-node-exporter.service",
     "node_exporter.service",
     "node-exporter.service",
@@ -20,15 +20,15 @@ pub(super) const NODE_EXPORTER_UNITS: &[&str] = &[
 
 /// A service that is installed.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Unit {
-    pub(super) name: &'static str,
+pub(crate) struct Unit {
+    pub(crate) name: &'static str,
     /// Its main process, if it runs.
-    pub(super) pid: Option<i32>,
+    pub(crate) pid: Option<i32>,
 }
 
 impl Unit {
     /// The one of these that runs, otherwise the first that is installed.
-    pub(super) fn find(names: &[&'static str]) -> Option<Unit> {
+    pub(crate) fn find(names: &[&'static str]) -> Option<Unit> {
         let show = |name: &&'static str| {
             let text = systemctl(&["show", "--property=LoadState,MainPID", name]).ok()?;
             let pid = text
@@ -45,7 +45,7 @@ impl Unit {
     }
 
     /// The value of one of its properties in systemd.
-    pub(super) fn property(self, name: &str) -> Option<String> {
+    pub(crate) fn property(self, name: &str) -> Option<String> {
         Some(
             systemctl(&["show", "--value", "--property", name, self.name])
                 .ok()?
@@ -55,7 +55,7 @@ impl Unit {
     }
 
     /// Whether systemd does not start it at boot.
-    pub(super) fn is_disabled(self) -> bool {
+    pub(crate) fn is_disabled(self) -> bool {
         matches!(
             self.property("UnitFileState").as_deref(),
             Some("disabled" | "enabled-runtime")
@@ -63,12 +63,12 @@ impl Unit {
     }
 
     /// The folder of its main process in `/proc`.
-    pub(super) fn process(self) -> PathBuf {
+    pub(crate) fn process(self) -> PathBuf {
         PathBuf::from(format!("/proc/{}", self.pid.unwrap_or(0)))
     }
 
     /// Empty if it does not run.
-    pub(super) fn command_line(self) -> CommandLine {
+    pub(crate) fn command_line(self) -> CommandLine {
         let line = bounded::read_text(&self.process().join("cmdline"), 1 << 20).unwrap_or_default();
         CommandLine(line.split('\0').map(str::to_owned).collect())
     }
@@ -76,11 +76,11 @@ impl Unit {
 
 /// The words of a command, the program first.
 #[derive(Clone, Debug, Default)]
-pub(super) struct CommandLine(pub(super) Vec<String>);
+pub(crate) struct CommandLine(pub(crate) Vec<String>);
 
 impl CommandLine {
     /// The values of `--flag=VALUE` and `--flag VALUE`.
-    pub(super) fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         self.0
             .iter()
             .enumerate()
@@ -91,12 +91,12 @@ impl CommandLine {
     }
 
     /// The first of them.
-    pub(super) fn value<'a>(&'a self, name: &'a str) -> Option<&'a str> {
+    pub(crate) fn value<'a>(&'a self, name: &'a str) -> Option<&'a str> {
         self.values(name).next()
     }
 
     /// Whether the API of this server can be reached from its own machine only.
-    pub(super) fn is_on_loopback(&self) -> bool {
+    pub(crate) fn is_on_loopback(&self) -> bool {
         let mut addresses = self.values("--web.listen-address").peekable();
         addresses.peek().is_some()
             && addresses.all(|address| is_this_machine(without_port(address)))

@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
+use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{GroupId, ReactionChange, Suppression};
 
 use super::find::Found;
-use crate::api::alertmanager::Alertmanagers;
-use crate::pages::{Controls, silences};
+use crate::Controls;
+use crate::mute::silences;
 
 /// The silences to choose from: the value of the button, its label, and the hours.
 pub(super) const SILENCES: [(&str, &str, u64); 3] = [

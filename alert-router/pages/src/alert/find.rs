@@ -3,6 +3,9 @@
 
 use std::path::Path;
 
+use gjallarhorn_daemon::ledger::episodes::{self, Recorded};
+use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
     AlertDetails, DeliveryId, Engine, FiringGroup, GroupDetails, GroupId, Labels, Limits, Policy,
@@ -10,10 +13,7 @@ use gjallarhorn_engine::{
 };
 use gjallarhorn_service::http::Head;
 
-use crate::ledger::episodes::{self, Recorded};
-use crate::ledger::reader::LedgerReader;
-use crate::pages::problems::without_advice;
-use crate::shared::Shared;
+use crate::facts::problems::without_advice;
 
 /// An episode as a request names it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,10 +3,12 @@
 //!
 //! | path | who may press the buttons |
 //! |---|---|
-//! | `/alert/GROUP/EPISODE` | a browser that [`super::access`] lets start a maintenance |
+//! | `/alert/GROUP/EPISODE` | a browser that [`gjallarhorn_daemon::access`] lets start a maintenance |
 //! | `/act/open/GROUP/EPISODE/…`, the signed link of a message | whoever has the link |
 //!
 //! The form posts to the page's own URL, so the page never contains the signed link.
+//!
+//! `find` looks the episode up, `view` makes the HTML, and `buttons` does what is pressed.
 
 mod buttons;
 mod find;
@@ -18,16 +20,18 @@ use std::time::Duration;
 use gjallarhorn_engine::{ActionLinks, Timestamp};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
-use super::access::LOGIN_PATH;
-use super::notice::Notice;
-pub use super::problems::ALERT_PATH as PATH;
-use super::{Controls, back_to_wall, field, redirect, signed};
-use crate::api::alertmanager::Alertmanagers;
-use crate::frame::{ACTIONS_PATH, frame};
+pub(crate) use crate::facts::problems::ALERT_PATH as PATH;
+use crate::frame::frame;
+use crate::frame::notice::Notice;
 use crate::graph::{Graphs, charts};
-use crate::ledger::reader::LedgerReader;
-use crate::secrets::Secrets;
+use crate::{Controls, answer_with_form, back_to_wall};
 use find::{Address, Found};
+use gjallarhorn_daemon::access::LOGIN_PATH;
+use gjallarhorn_daemon::access::key::ACTIONS_PATH;
+use gjallarhorn_daemon::access::{field, redirect};
+use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
+use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::secrets::Secrets;
 use view::{Page, Rights};
 
 /// The end of the path of a graph.
@@ -40,7 +44,7 @@ const NO_GRAPH: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" width="600" h
 
 /// What the page needs.
 #[derive(Debug)]
-pub struct AlertPages {
+pub(crate) struct AlertPages {
     /// The engine, the event loop, and who may mute.
     pub controls: Arc<Controls>,
     /// The messages that were sent, and earlier episodes.
@@ -64,7 +68,7 @@ struct Visit {
 impl AlertPages {
     /// The routes. They must come before those of the other signed links.
     #[must_use]
-    pub fn routes(self) -> Vec<Route> {
+    pub(crate) fn routes(self) -> Vec<Route> {
         let pages = Arc::new(self);
         let routes = |path: String| {
             let (shown, posted) = (pages.clone(), pages.clone());
@@ -153,7 +157,7 @@ impl AlertPages {
             link: Some(("/", "Status")),
             ..notice
         };
-        Err(signed::answer(
+        Err(answer_with_form(
             404,
             "Not known",
             PATH,
@@ -218,7 +222,7 @@ impl AlertPages {
             back_to_wall(head),
             &page.to_string(),
         ));
-        super::with_policy(status, html, POLICY)
+        crate::with_policy(status, html, POLICY)
     }
 
     /// The end of our silences. The engine does not know them after the episode has ended, or

@@ -1,15 +1,15 @@
 //! The HTML of the page of an alert.
 
 use askama::Template;
+use gjallarhorn_daemon::ledger::history::Standing;
+use gjallarhorn_daemon::time::{ago, day_and_time, formatted};
 use gjallarhorn_engine::{AlertDetails, Severity, Suppression, Timestamp};
 
 use super::buttons::SILENCES;
 use super::find::Found;
-use crate::ledger::history::Standing;
-use crate::pages::problems::{page_path, without_mark};
-use crate::pages::runbooks::{self, Filled, Values};
-use crate::pages::{ago, close};
-use crate::time::{day_and_time, formatted};
+use crate::facts::problems::{page_path, without_mark};
+use crate::mute::close;
+use crate::runbooks::{self, Filled, Values};
 
 /// The most consequences that are listed.
 const MAX_LISTED: usize = 20;
@@ -23,7 +23,7 @@ pub(super) enum Rights {
 }
 
 #[derive(Template)]
-#[template(path = "pages/alert/page.html")]
+#[template(path = "alert/page.html")]
 pub(super) struct Page<'a> {
     pub(super) found: &'a Found,
     /// The alert whose texts, graph and runbook are shown.

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gjallarhorn_daemon::api::alertmanager::{Alertmanagers, Answer, Standing, USUAL_RECEIVER};
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::time::day_and_time;
 use gjallarhorn_engine::{Engine, Muted, Severity};
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
 use super::problems::ALERT_PATH;
-use crate::api::alertmanager::{Alertmanagers, Answer, Standing, USUAL_RECEIVER};
-use crate::shared::Shared;
-use crate::time::day_and_time;
 
 /// How long a page waits for Alertmanager.
 const DEADLINE: Duration = Duration::from_secs(2);
@@ -108,7 +108,7 @@ impl Mutes {
 }
 
 /// The list without Alertmanager.
-pub(super) fn known(shared: &Shared) -> Listing {
+fn known(shared: &Shared) -> Listing {
     listing(shared, &Answer::default(), &[])
 }
 
@@ -138,7 +138,7 @@ fn listing(shared: &Shared, answer: &Answer, silences: &[Standing]) -> Listing {
                 "{} (does not fire, silenced until {until})",
                 silence.subject()
             ),
-            path: Some(super::history::path_of(silence.alertname())),
+            path: Some(crate::history::path_of(silence.alertname())),
             unsent: None,
             is_open: false,
         });

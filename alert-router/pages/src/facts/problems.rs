@@ -3,20 +3,18 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use gjallarhorn_daemon::time::{ago, day_and_time};
 use gjallarhorn_engine::{FiringGroup, GroupId, Severity, Suppression, Timestamp};
-
-use super::ago;
-use crate::time::day_and_time;
 
 /// The most consequences that are listed under a cause.
 const MAX_LISTED: usize = 5;
 
 /// The path of the pages of alerts. The group and the number of its episode follow.
-pub const ALERT_PATH: &str = "/alert";
+pub(crate) const ALERT_PATH: &str = "/alert";
 
 /// One thing that is wrong, or not known.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub(crate) struct Problem {
     /// The alerts that say what to do.
     pub cause: FiringGroup,
     /// The alerts that it explains: the unknown ones first, their own consequences last. Their
@@ -27,13 +25,13 @@ pub struct Problem {
 impl Problem {
     /// Whether there is no data about it.
     #[must_use]
-    pub fn is_unknown(&self) -> bool {
+    pub(crate) fn is_unknown(&self) -> bool {
         self.cause.unknown_since.is_some()
     }
 
     /// The consequences to list, and how many more there are.
     #[must_use]
-    pub fn listed(&self) -> (&[FiringGroup], usize) {
+    pub(crate) fn listed(&self) -> (&[FiringGroup], usize) {
         let (listed, more) = self
             .consequences
             .split_at(self.consequences.len().min(MAX_LISTED));
@@ -44,7 +42,7 @@ impl Problem {
 /// The problems: the most severe first, those with data before those without, then the newest. An
 /// info is none: it never rings either.
 #[must_use]
-pub fn problems(mut groups: Vec<FiringGroup>) -> Vec<Problem> {
+pub(crate) fn problems(mut groups: Vec<FiringGroup>) -> Vec<Problem> {
     groups.retain(|group| group.severity > Severity::Info);
     let roots = groups.iter().filter(|group| group.cause.is_none());
     let roots: BTreeMap<GroupId, _> = roots
@@ -105,7 +103,7 @@ pub(crate) fn without_advice(mut group: FiringGroup) -> FiringGroup {
 /// The line of a group without its mark. That is an emoji, for which a small display may have no
 /// font.
 #[must_use]
-pub fn without_mark(group: &FiringGroup) -> &str {
+pub(crate) fn without_mark(group: &FiringGroup) -> &str {
     group
         .line
         .split_once(' ')
@@ -114,7 +112,7 @@ pub fn without_mark(group: &FiringGroup) -> &str {
 
 /// The path of the page of a group.
 #[must_use]
-pub fn page_path(group: &FiringGroup) -> String {
+pub(crate) fn page_path(group: &FiringGroup) -> String {
     format!("{ALERT_PATH}/{}/{}", group.id, group.episode)
 }
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::api::prometheus::Series;
-use crate::names::without_port;
-use crate::text::first_names;
+use gjallarhorn_daemon::api::prometheus::Series;
+use gjallarhorn_daemon::names::without_port;
+use gjallarhorn_daemon::text::first_names;
 
 /// A monthly scrub fits into 35 days.
 pub(crate) const QUERY: &str = "backup_data_read_back_timestamp_seconds > bool time() - 35 * 86400";
@@ -14,7 +14,7 @@ pub(crate) const QUERY: &str = "backup_data_read_back_timestamp_seconds > bool t
 pub(crate) struct Share {
     read: usize,
     /// The names of the others, sorted.
-    pub(super) unread: Vec<String>,
+    pub(crate) unread: Vec<String>,
 }
 
 impl Share {

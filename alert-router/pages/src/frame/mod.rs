@@ -1,15 +1,18 @@
 //! What all HTML pages share: the style, the menu, and the frame around a page.
+//!
+//! `notice` is a page that says one thing, and `macros.html` has the parts of several templates.
+
+pub(crate) mod notice;
 
 use askama::Template;
+use gjallarhorn_daemon::access::key::ACTIONS_PATH;
 use gjallarhorn_engine::{Action, ActionLinks};
-
-use crate::clock::ms;
 
 /// The style of all pages; a test keeps it free of anything that would load.
 const STYLE: &str = include_str!("style.css");
 
 /// Loads a page again after ten seconds.
-pub const AGAIN: Option<&str> = Some("10");
+pub(crate) const AGAIN: Option<&str> = Some("10");
 
 /// The pages in the menu.
 const MENU: [(&str, &str); 5] = [
@@ -20,8 +23,6 @@ const MENU: [(&str, &str); 5] = [
     ("/runbooks", "Runbooks"),
 ];
 
-/// The path of the signed links; what was signed and the signature follow.
-pub const ACTIONS_PATH: &str = "/act";
 /// Where the links on the preview page lead.
 pub(crate) const EXAMPLE: &str = "/act/example";
 
@@ -37,7 +38,7 @@ struct Frame<'a> {
 /// A whole page around `body`, the HTML of a template. `here` is the path, to mark it in the menu.
 /// `refresh` is the content of the tag of this name, and is not escaped.
 #[must_use]
-pub fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> String {
+pub(crate) fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> String {
     Frame {
         title,
         here,
@@ -67,12 +68,6 @@ pub(crate) fn without_signatures(html: &str) -> String {
         .into_iter()
         .chain([ActionLinks::PAGE_WORD])
         .fold(html.to_owned(), unsigned)
-}
-
-/// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.
-#[must_use]
-pub fn ago(duration: std::time::Duration) -> String {
-    crate::time::span(ms(duration))
 }
 
 #[cfg(test)]

@@ -4,21 +4,21 @@ use askama::Template;
 
 /// A heading, and what follows it. All of it is plain text.
 #[derive(Default, Template)]
-#[template(path = "pages/notice.html")]
-pub(super) struct Notice<'a> {
-    pub(super) heading: &'a str,
-    pub(super) text: &'a str,
-    pub(super) warning: Option<String>,
+#[template(path = "frame/notice.html")]
+pub(crate) struct Notice<'a> {
+    pub(crate) heading: &'a str,
+    pub(crate) text: &'a str,
+    pub(crate) warning: Option<String>,
     /// The path and the label of a link.
-    pub(super) link: Option<(&'a str, &'a str)>,
+    pub(crate) link: Option<(&'a str, &'a str)>,
     /// The label of a button, which posts to the page's own path.
-    pub(super) button: Option<&'a str>,
+    pub(crate) button: Option<&'a str>,
     /// The hidden field of the button. A signed link needs none.
-    pub(super) ticket: Option<String>,
+    pub(crate) ticket: Option<String>,
 }
 
 impl<'a> Notice<'a> {
-    pub(super) fn new(heading: &'a str, text: &'a str) -> Self {
+    pub(crate) fn new(heading: &'a str, text: &'a str) -> Self {
         Notice {
             heading,
             text,

@@ -244,7 +244,7 @@ fn with_numbers(query: &str, alert: &str, numbers: &str) -> Option<String> {
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
     {
         Some(own) => own.parse::<f64>().ok().filter(|number| number.is_finite()),
-        None => crate::alerts::default_number(alert, name),
+        None => gjallarhorn_daemon::catalogue::default_number(alert, name),
     };
     let mut parts = query.split("${");
     let first = parts.next()?.to_owned();

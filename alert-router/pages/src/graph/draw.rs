@@ -14,9 +14,9 @@ use jiff::tz::TimeZone;
 use super::axes::{Scale, time_ticks};
 
 /// The width in pixels. The letters can still be read when it is scaled to a phone.
-pub const WIDTH: usize = 600;
+pub(crate) const WIDTH: usize = 600;
 /// The height in pixels.
-pub const HEIGHT: usize = 320;
+pub(crate) const HEIGHT: usize = 320;
 /// The edges of the area with the line.
 const LEFT: i32 = 62;
 const RIGHT: i32 = WIDTH as i32 - 16;

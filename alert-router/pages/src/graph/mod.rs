@@ -19,14 +19,14 @@ use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, timeout};
 use tracing::info;
 
-use crate::api::{self, Api};
-use crate::config::file::Config;
-use crate::secrets::Credentials;
-use crate::shared::Shared;
-use crate::worker::{Draw, Graph};
 use charts::{Chart, Queries};
 use draw::Course;
-pub use draw::{HEIGHT, WIDTH};
+use gjallarhorn_daemon::api;
+use gjallarhorn_daemon::api::Api;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::secrets::Credentials;
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::worker::{Draw, Graph};
 
 /// The steps of the line.
 const STEPS: i64 = 240;
@@ -44,7 +44,7 @@ type Key = (Queries, Option<Timestamp>);
 
 /// Draws graphs from one Prometheus.
 #[derive(Debug)]
-pub struct Graphs {
+pub(crate) struct Graphs {
     api: Api,
     shared: Arc<Shared>,
     kept: Mutex<Vec<(Key, Instant, Graph)>>,
@@ -81,13 +81,13 @@ impl Graphs {
 
     /// What the workers call.
     #[must_use]
-    pub fn for_messages(self: Arc<Self>) -> Draw {
+    pub(crate) fn for_messages(self: Arc<Self>) -> Draw {
         Draw(Arc::new(move |subject| self.begin(subject, None)))
     }
 
     /// The PNG of an alert, up to now or to shortly after its end; `None` if it has none, or
     /// Prometheus has no data for it.
-    pub async fn png(
+    pub(crate) async fn png(
         self: &Arc<Self>,
         subject: &GraphSubject,
         ended_at: Option<Timestamp>,

@@ -3,15 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_daemon::api::Api;
+use gjallarhorn_daemon::api::prometheus::{Range, range};
+use gjallarhorn_daemon::ledger::episodes::Trouble;
+use gjallarhorn_daemon::names::{is_host, without_port};
+use gjallarhorn_daemon::time::formatted;
 use gjallarhorn_engine::{Severity, Timestamp};
 use jiff::ToSpan as _;
 use jiff::tz::TimeZone;
-
-use crate::api::Api;
-use crate::api::prometheus::{Range, range};
-use crate::ledger::episodes::Trouble;
-use crate::names::{is_host, without_port};
-use crate::time::formatted;
 
 const DAYS: i32 = 30;
 const HOUR: i64 = 3600;

@@ -1,5 +1,7 @@
 //! The page `/history`: the last 30 days of each host, the episodes that pass a filter, and which
 //! alerts fire most often.
+//!
+//! `days` says when a day is green.
 
 mod days;
 
@@ -8,6 +10,11 @@ use std::path::Path;
 use std::sync::Arc;
 
 use askama::Template;
+use gjallarhorn_daemon::ledger::LedgerError;
+use gjallarhorn_daemon::ledger::episodes::{Filter, Listed, search, troubles};
+use gjallarhorn_daemon::ledger::history::{Frequent, Standing, frequent};
+use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::time::formatted;
 use gjallarhorn_engine::{Severity, Timestamp};
 use gjallarhorn_service::http::{Head, Route};
 use jiff::tz::TimeZone;
@@ -15,13 +22,8 @@ use tokio::sync::Mutex;
 use tokio::time::{Duration, Instant};
 use url::form_urlencoded::Serializer;
 
-use super::problems::ALERT_PATH;
-use super::{Controls, frame, runbooks, signed};
-use crate::ledger::LedgerError;
-use crate::ledger::episodes::{Filter, Listed, search, troubles};
-use crate::ledger::history::{Frequent, Standing, frequent};
-use crate::ledger::reader::LedgerReader;
-use crate::time::formatted;
+use crate::facts::problems::ALERT_PATH;
+use crate::{Controls, answer_with_form, runbooks};
 use days::{Day, Hours, Month};
 
 const PATH: &str = "/history";
@@ -41,7 +43,7 @@ type Kept = Mutex<Option<(Instant, Result<Hours, String>)>>;
 
 /// The route of the page.
 #[must_use]
-pub fn route(controls: &Arc<Controls>, ledger: &Arc<LedgerReader>) -> Route {
+pub(crate) fn route(controls: &Arc<Controls>, ledger: &Arc<LedgerReader>) -> Route {
     let (controls, ledger, kept) = (controls.clone(), ledger.clone(), Arc::new(Kept::default()));
     Route::get(PATH, move |request| {
         let (controls, ledger, kept) = (controls.clone(), ledger.clone(), kept.clone());
@@ -52,7 +54,7 @@ pub fn route(controls: &Arc<Controls>, ledger: &Arc<LedgerReader>) -> Route {
                 .text(move |directory| body(directory, &request.head, now, hours))
                 .await
             {
-                Ok(body) => signed::answer(200, "What happened", PATH, None, &body),
+                Ok(body) => answer_with_form(200, "What happened", PATH, None, &body),
                 Err(answer) => answer,
             }
         }
@@ -128,7 +130,7 @@ fn body(
 }
 
 #[derive(Template)]
-#[template(path = "pages/history/page.html")]
+#[template(path = "history/page.html")]
 struct Page {
     filter: Filter,
     episodes: Vec<Listed>,

@@ -8,6 +8,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use askama::Template;
+use gjallarhorn_daemon::access::{Access, LOGIN_PATH, field, redirect};
+use gjallarhorn_daemon::control::CODE_PATH;
 use gjallarhorn_service::http::{Answer, Head, Request, Route, header};
 use gjallarhorn_service::lock;
 use ring::rand::{SecureRandom as _, SystemRandom};
@@ -15,13 +17,10 @@ use subtle::ConstantTimeEq as _;
 use tokio::time::Instant;
 use tracing::info;
 
-use super::access::{Access, LOGIN_PATH};
-use super::{field, redirect, signed};
+use crate::answer_with_form;
 
 /// The path of the page. The path to go to afterwards follows it.
-pub const PATH: &str = LOGIN_PATH;
-/// The path at which a command gets a code.
-pub const CODE_PATH: &str = "/v1/login";
+pub(crate) const PATH: &str = LOGIN_PATH;
 const DIGITS: usize = 8;
 const VALID: Duration = Duration::from_secs(600);
 /// With these, a code is guessed once in a million times.
@@ -29,7 +28,7 @@ const TRIES: u32 = 100;
 
 /// The page, and the code that it waits for.
 #[derive(Debug)]
-pub struct Login {
+pub(crate) struct Login {
     access: Arc<Access>,
     code: Mutex<Option<Code>>,
 }
@@ -73,7 +72,7 @@ fn redeem(waiting: &mut Option<Code>, typed: &str, now: Instant) -> bool {
 impl Login {
     /// The routes.
     #[must_use]
-    pub fn routes(access: &Arc<Access>) -> [Route; 3] {
+    pub(crate) fn routes(access: &Arc<Access>) -> [Route; 3] {
         let shown = Arc::new(Login {
             access: access.clone(),
             code: Mutex::default(),
@@ -174,7 +173,7 @@ fn next(head: &Head) -> String {
 }
 
 #[derive(Template)]
-#[template(path = "pages/login.html")]
+#[template(path = "login/page.html")]
 struct Page<'a> {
     typed: &'a str,
     is_refused: bool,
@@ -186,7 +185,7 @@ fn page(status: u16, typed: &str, head: &Head) -> Answer {
         is_refused: status == 403,
     }
     .to_string();
-    signed::answer(status, "Log in", PATH, super::back_to_wall(head), &body)
+    answer_with_form(status, "Log in", PATH, crate::back_to_wall(head), &body)
 }
 
 #[cfg(test)]

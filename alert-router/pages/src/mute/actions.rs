@@ -1,40 +1,29 @@
 //! The pages behind the links "I'm on it", "Silence 4 h" and "Removed?" in a message. The links are
-//! [`signed`].
+//! signed.
 
 use std::sync::Arc;
 use std::time::Duration;
 
+use gjallarhorn_daemon::access::key::{ACTIONS_PATH as PATH, Key};
+use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
+use gjallarhorn_daemon::event_loop::EventSender;
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::time::ago;
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Action, ActionLinks, FiringGroup, GroupId, Suppression};
+use gjallarhorn_engine::{Action, FiringGroup, GroupId, Suppression};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
-use super::notice::Notice;
-use super::signed::{self, Key};
-use super::{ago, close, silences};
-use crate::api::alertmanager::Alertmanagers;
-use crate::event_loop::EventSender;
+use super::{close, silences};
+use crate::answer_with_form;
 use crate::frame::EXAMPLE;
-use crate::shared::Shared;
-
-pub use crate::frame::ACTIONS_PATH as PATH;
+use crate::frame::notice::Notice;
 
 /// How long a silence lasts; the label of the link says so too.
 const SILENCE: Duration = Duration::from_secs(4 * 3600);
 
-/// How the engine makes the links; `external_url` is where phones reach the router.
-#[must_use]
-pub fn links(key: Key, external_url: &str, can_silence: bool) -> ActionLinks {
-    let url = format!("{}{PATH}", external_url.trim_end_matches('/'));
-    ActionLinks {
-        url,
-        can_silence,
-        sign: Arc::new(move |path| key.sign(path)),
-    }
-}
-
 /// What the pages need.
 #[derive(Clone, Debug)]
-pub struct Actions {
+pub(crate) struct Actions {
     /// The key of the links.
     pub key: Key,
     /// The engine.
@@ -48,7 +37,7 @@ pub struct Actions {
 impl Actions {
     /// The routes: GET shows the button, POST does it.
     #[must_use]
-    pub fn routes(self) -> [Route; 2] {
+    pub(crate) fn routes(self) -> [Route; 2] {
         let actions = Arc::new(self);
         let posted = actions.clone();
         [
@@ -214,5 +203,5 @@ impl Actions {
 }
 
 fn answer(status: u16, title: &str, notice: &Notice<'_>) -> Answer {
-    signed::answer(status, title, PATH, None, &notice.to_string())
+    answer_with_form(status, title, PATH, None, &notice.to_string())
 }

@@ -1,24 +1,23 @@
 //! Closes unknown alerts about a thing that was removed on purpose: the page
 //! `/close/GROUP/EPISODE`, and `POST /v1/close` for the command. An alert whose fault is seen
-//! cannot be closed. [`super::access`] guards both.
+//! cannot be closed. [`gjallarhorn_daemon::access`] guards both.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
 
+use gjallarhorn_daemon::access::redirect;
+use gjallarhorn_daemon::control::CLOSE_PATH;
+use gjallarhorn_daemon::event_loop::SubmitError;
 use gjallarhorn_engine::FiringGroup;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
-use super::notice::Notice;
-use super::problems::without_mark;
-use super::{Controls, back_to_wall, redirect, signed};
-use crate::event_loop::SubmitError;
+use crate::facts::problems::without_mark;
+use crate::frame::notice::Notice;
+use crate::{Controls, answer_with_form, back_to_wall};
 
 /// The path of the page.
-pub const PATH: &str = "/close";
-/// The path for commands. `?what=odin+tank` selects alerts, and `&all=1` allows it to select
-/// several.
-pub const API_PATH: &str = "/v1/close";
+pub(crate) const PATH: &str = "/close";
 /// The text of the button that does it.
 pub(super) const BUTTON: &str = "Close: it was removed";
 /// The most alerts that the command lists.
@@ -26,7 +25,7 @@ const MAX_LISTED: usize = 50;
 
 /// The routes.
 #[must_use]
-pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
+pub(crate) fn routes(controls: &Arc<Controls>) -> [Route; 3] {
     let shown = controls.clone();
     let posted = controls.clone();
     let asked = controls.clone();
@@ -36,7 +35,7 @@ pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
         })
         .and_below(),
         Route::post(PATH, move |request| press(posted.clone(), request)).and_below(),
-        Route::post(API_PATH, move |request| {
+        Route::post(CLOSE_PATH, move |request| {
             command(asked.clone(), request.head)
         })
         .guard(controls.access.guard()),
@@ -45,7 +44,7 @@ pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
 
 /// The path of the page of a group, if it has unknown alerts.
 #[must_use]
-pub fn path(group: &FiringGroup) -> Option<String> {
+pub(crate) fn path(group: &FiringGroup) -> Option<String> {
     (group.unknown_alerts > 0).then(|| format!("{PATH}/{}/{}", group.id.0, group.episode))
 }
 
@@ -216,7 +215,7 @@ fn list(groups: &[&FiringGroup]) -> String {
 }
 
 fn answer(status: u16, notice: &Notice<'_>, head: &Head) -> Answer {
-    signed::answer(
+    answer_with_form(
         status,
         "Close an alert",
         PATH,

@@ -3,18 +3,18 @@
 
 use std::collections::BTreeSet;
 
+use gjallarhorn_daemon::names::{is_host, short};
+use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_text::host::is_same;
 
-use super::wall::prometheus::Prometheus;
-use crate::names::{is_host, short};
-use crate::shared::Shared;
+use crate::wall::prometheus::Prometheus;
 
 /// How alike two names must be for one to be suggested, from 0 to 1.
 const MIN_SIMILARITY: f64 = 0.7;
 
 /// The names of hosts.
 #[derive(Clone, Debug, Default)]
-pub struct Hosts {
+pub(crate) struct Hosts {
     /// Those that Prometheus scrapes, and those with an alert.
     pub names: BTreeSet<String>,
     /// Whether Prometheus has named any. Otherwise healthy hosts are missing.
@@ -23,7 +23,7 @@ pub struct Hosts {
 
 impl Hosts {
     /// Asks Prometheus and the engine.
-    pub async fn known(shared: &Shared, prometheus: Option<&Prometheus>) -> Hosts {
+    pub(crate) async fn known(shared: &Shared, prometheus: Option<&Prometheus>) -> Hosts {
         let mut names = BTreeSet::new();
         if let Some(prometheus) = prometheus {
             names.extend(
@@ -49,7 +49,7 @@ impl Hosts {
 
     /// A sentence if `host` is not among them.
     #[must_use]
-    pub fn warning(&self, host: &str) -> Option<String> {
+    pub(crate) fn warning(&self, host: &str) -> Option<String> {
         if self.names.iter().any(|name| is_same(name, host)) {
             return None;
         }

@@ -1,30 +1,25 @@
 //! The page `/maintenance`: holds the messages about a host while a person works on it.
 //!
 //! It lists the hosts with links for the usual times. Each leads to a page with one button, which
-//! does it. [`super::access`] guards them.
+//! does it. [`gjallarhorn_daemon::access`] guards them.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use askama::Template;
+use gjallarhorn_daemon::access::redirect;
+use gjallarhorn_daemon::names::is_host;
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use gjallarhorn_text::duration::exact;
 
-use super::notice::Notice;
-use super::signed::Key;
-use super::wall::prometheus::Prometheus;
-use super::{Controls, back_to_wall, redirect, signed};
-use crate::auth::Authentication;
-use crate::config::Endpoint;
-use crate::event_loop::EventSender;
-use crate::names::is_host;
-use crate::shared::Shared;
+use crate::frame::notice::Notice;
+use crate::{Controls, answer_with_form, back_to_wall};
 
 /// The path of the list. The host and the minutes follow it.
-pub const PATH: &str = "/maintenance";
+pub(crate) const PATH: &str = "/maintenance";
 /// The times to choose from, in minutes.
 const TIMES: [u64; 3] = [30, 60, 120];
 
@@ -37,7 +32,7 @@ struct Wish {
 
 /// The routes: GET shows the list or the button, POST does it.
 #[must_use]
-pub fn routes(controls: &Arc<Controls>) -> [Route; 2] {
+pub(crate) fn routes(controls: &Arc<Controls>) -> [Route; 2] {
     let (shown, posted) = (controls.clone(), controls.clone());
     [
         Route::get(PATH, move |request| show(shown.clone(), request.head)).and_below(),
@@ -117,7 +112,7 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
 }
 
 #[derive(Template)]
-#[template(path = "pages/maintenance.html")]
+#[template(path = "mute/maintenance.html")]
 struct List {
     /// With the end of their maintenance.
     hosts: BTreeMap<String, Option<Timestamp>>,
@@ -182,7 +177,7 @@ fn from(head: &Head) -> &'static str {
 }
 
 fn answer(status: u16, body: &impl Template, head: &Head) -> Answer {
-    signed::answer(
+    answer_with_form(
         status,
         "Maintenance",
         PATH,

@@ -4,6 +4,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use gjallarhorn_daemon::control::MAINTENANCE_PATH;
+use gjallarhorn_daemon::names::is_host;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::http::{Answer, Head, Route};
@@ -11,20 +13,19 @@ use serde::Deserialize as _;
 use serde::de::IntoDeserializer as _;
 use serde::de::value::{Error, StrDeserializer};
 
-use crate::names::is_host;
-use crate::pages::Controls;
-
-/// The path.
-pub const PATH: &str = "/v1/maintenance";
+use crate::Controls;
 
 const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m. `time=0s` ends a maintenance, `7d` is the longest\n";
 
 /// The HTTP route.
 #[must_use]
-pub fn route(controls: &Arc<Controls>) -> Route {
+pub(crate) fn route(controls: &Arc<Controls>) -> Route {
     let guard = controls.access.guard();
     let controls = controls.clone();
-    Route::post(PATH, move |request| answer(controls.clone(), request.head)).guard(guard)
+    Route::post(MAINTENANCE_PATH, move |request| {
+        answer(controls.clone(), request.head)
+    })
+    .guard(guard)
 }
 
 async fn answer(controls: Arc<Controls>, head: Head) -> Answer {

@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
+use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
 use gjallarhorn_engine::{Identity, Labels, Suppression, Timestamp};
-
-use crate::api::alertmanager::Alertmanagers;
 
 /// The most silences that one button makes.
 const MAX_SILENCES: usize = 100;
@@ -74,7 +73,7 @@ fn is_of_its_operator(alert: &Labels, watchdogs: &[Labels]) -> bool {
 }
 
 /// Ends our silences of these alerts.
-pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
+pub(crate) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
     let alertmanagers =
         alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
     let (alertmanagers, _) = alertmanagers.answering().await?;

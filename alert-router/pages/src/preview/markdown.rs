@@ -3,13 +3,12 @@
 use std::borrow::Cow;
 
 use askama::Template;
+use gjallarhorn_daemon::time::{local, span};
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_text::is_digits;
 
-use crate::time::{local, span};
-
 #[derive(Template)]
-#[template(path = "targets/preview/markdown.html")]
+#[template(path = "preview/markdown.html")]
 struct Markdown<'a> {
     pieces: Vec<Piece<'a>>,
 }
@@ -26,7 +25,7 @@ enum Piece<'a> {
 
 /// Renders one text of a message as it looks at `now`.
 #[must_use]
-pub fn html(text: &str, now: Timestamp) -> String {
+pub(super) fn html(text: &str, now: Timestamp) -> String {
     let (mut pieces, mut bold, mut rest) = (Vec::new(), false, text);
     while let Some(letter) = rest.chars().next() {
         let plain = || {

@@ -2,18 +2,23 @@
 //!
 //! Whoever reads the page may not act on its alerts, so the links for that are left out.
 
-use askama::Template;
-use gjallarhorn_engine::Timestamp;
-use gjallarhorn_service::http::Head;
+mod markdown;
 
-pub use super::markdown::html;
-use crate::frame::{AGAIN, ago, frame, without_signatures};
-use crate::previews::Message;
-use crate::shared::Shared;
-use crate::time::local;
+use std::sync::Arc;
+
+use askama::Template;
+use gjallarhorn_daemon::secrets::Secrets;
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::targets::preview::messages::Message;
+use gjallarhorn_daemon::time::{ago, local};
+use gjallarhorn_engine::Timestamp;
+use gjallarhorn_service::http::{Head, Route};
+
+use crate::frame::{AGAIN, frame, without_signatures};
+use markdown::html;
 
 #[derive(Template)]
-#[template(path = "targets/preview/page.html")]
+#[template(path = "preview/page.html")]
 struct Page {
     messages: Vec<Message>,
     /// The page is not refreshed.
@@ -27,9 +32,15 @@ impl Page {
     }
 }
 
-/// The page.
-#[must_use]
-pub fn page(shared: &Shared, head: &Head) -> String {
+pub(crate) fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>) -> Route {
+    let (shared, secrets) = (shared.clone(), secrets.clone());
+    Route::get("/preview", move |request| {
+        let page = secrets.scrub(&page(&shared, &request.head));
+        std::future::ready(crate::answer(page))
+    })
+}
+
+fn page(shared: &Shared, head: &Head) -> String {
     let still = head.query("still").is_some();
     let body = Page {
         messages: shared.previews.all(),

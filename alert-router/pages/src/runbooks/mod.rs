@@ -1,5 +1,8 @@
 //! The runbooks of the alert rules. They are in the program, so that the button in a message also
 //! works without the internet.
+//!
+//! `values` says which placeholder gets which value, `commands` quotes it, and `procedures` adds the
+//! sections of the manual that a runbook links to.
 
 mod commands;
 mod procedures;
@@ -8,25 +11,26 @@ mod values;
 use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
+use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
-use super::{answer, back_to_wall, frame};
-use crate::installation::COMMANDS;
+use crate::frame::frame;
+use crate::{answer, back_to_wall};
 use commands::{Command, Part};
 pub(super) use values::Values;
 
 const PATH: &str = "/runbooks";
 const FOLDER: &str = "rules/runbooks/";
 /// A display on the wall shows alerts again after five minutes.
-pub const BACK: &str = "300;url='/wall'";
+pub(crate) const BACK: &str = "300;url='/wall'";
 
 static RUNBOOKS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/runbooks");
 
 /// `/runbooks` lists them, `/runbooks/NAME` shows one.
 #[must_use]
-pub fn route() -> Route {
+pub(crate) fn route() -> Route {
     let shown = |request: gjallarhorn_service::http::Request| {
         let name = request
             .head
@@ -47,21 +51,21 @@ pub fn route() -> Route {
 
 /// The path of a runbook on this page, if `url` leads to a copy of it.
 #[must_use]
-pub fn own(url: &str) -> Option<String> {
+pub(crate) fn own(url: &str) -> Option<String> {
     let (_, file) = url.rsplit_once("/runbooks/")?;
     path(file.trim_end_matches(".md"))
 }
 
 /// The path of the runbook for an alert of this name.
 #[must_use]
-pub fn path(name: &str) -> Option<String> {
+pub(crate) fn path(name: &str) -> Option<String> {
     RUNBOOKS
         .get_file(format!("{name}.md"))
         .map(|_| format!("{PATH}/{name}"))
 }
 
 #[derive(Template)]
-#[template(path = "pages/runbooks/list.html")]
+#[template(path = "runbooks/list.html")]
 struct List<'a> {
     names: Vec<&'a str>,
 }
@@ -108,7 +112,7 @@ pub(super) struct Filled {
 
 /// The end of a runbook with the chart's commands. A house may have hosts with the packages too.
 #[derive(Template)]
-#[template(path = "pages/runbooks/replaced.html")]
+#[template(path = "runbooks/replaced.html")]
 struct Replaced<'a>(&'a BTreeSet<String>);
 
 /// The runbook of this name, if there is one.

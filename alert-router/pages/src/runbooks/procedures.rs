@@ -8,7 +8,7 @@ const FOLDER: &str = "docs/procedures/";
 static PAGES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../docs/procedures");
 const RESTORE: (&str, &str) = (
     "docs/restore.md",
-    include_str!("../../../../../docs/restore.md"),
+    include_str!("../../../../docs/restore.md"),
 );
 
 /// A section with its subsections.

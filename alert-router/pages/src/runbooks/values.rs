@@ -97,10 +97,10 @@ const VALUES: [(&str, &str, Source); 26] = [
 
 /// What is known of an alert.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::pages) struct Values<'a> {
-    pub(in crate::pages) labels: &'a Labels,
+pub(crate) struct Values<'a> {
+    pub(crate) labels: &'a Labels,
     /// Its annotation `action`.
-    pub(in crate::pages) action: &'a str,
+    pub(crate) action: &'a str,
 }
 
 impl<'a> Values<'a> {
@@ -122,9 +122,9 @@ impl<'a> Values<'a> {
         match row?.2 {
             Label(name) => label(name),
             Namespace => label("exported_namespace").or(label("namespace")),
-            Host => label("instance").map(crate::names::without_port),
+            Host => label("instance").map(gjallarhorn_daemon::names::without_port),
             Node => label("instance")
-                .map(crate::names::without_port)
+                .map(gjallarhorn_daemon::names::without_port)
                 .filter(|host| host.trim_matches(['[', ']']).parse::<IpAddr>().is_err()),
             Guid => self.guid(label("pool")?),
             Member => self

@@ -1,23 +1,30 @@
 //! The page `/`: the alerts that fire, and whether notifications are delivered.
+//!
+//! `senders` says whether their alerts arrive, and `overview` is the same as JSON, for `status`.
+
+pub(crate) mod overview;
+mod senders;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use askama::Template;
+use gjallarhorn_daemon::secrets::Secrets;
+use gjallarhorn_daemon::shared::{JournalState, Shared};
+use gjallarhorn_daemon::time::ago;
 use gjallarhorn_engine::{TargetName, TargetStatus, Timestamp};
-use gjallarhorn_service::http::{Head, Route};
+use gjallarhorn_service::http::Route;
 
-use super::muted::{self, Entry, Listing, Mutes};
-use super::problems::{Problem, facts_about, page_path};
-use super::{AGAIN, ago, close, frame, senders};
-use crate::secrets::Secrets;
-use crate::shared::{JournalState, Shared};
+use crate::facts::muted::{Entry, Listing, Mutes};
+use crate::facts::problems::{Problem, facts_about, page_path};
+use crate::frame::{AGAIN, frame};
+use crate::mute::close;
 
 /// Lines on the page; a storm has more than anybody reads.
 const SHOWN: usize = 20;
 
 #[derive(Template)]
-#[template(path = "pages/status.html")]
+#[template(path = "status/page.html")]
 struct Page<'a> {
     title: &'a str,
     class: &'static str,
@@ -37,7 +44,7 @@ pub(crate) fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, mutes: &Arc<Mu
     let parts = (shared.clone(), secrets.clone(), mutes.clone());
     Route::get("/", move |_| {
         let (shared, secrets, mutes) = parts.clone();
-        async move { super::answer(secrets.scrub(&page(&shared, mutes.list().await))) }
+        async move { crate::answer(secrets.scrub(&page(&shared, mutes.list().await))) }
     })
 }
 
@@ -53,7 +60,7 @@ fn page(shared: &Shared, muted: Listing) -> String {
     }
     let unsent = muted.untold().count();
     let groups = shared.engine().firing_groups();
-    let troubles = super::problems::problems(groups);
+    let troubles = crate::facts::problems::problems(groups);
     let class = match (troubles.as_slice(), problems.as_slice()) {
         _ if unsent > 0 => "bad",
         ([], []) => "good",

@@ -3,73 +3,17 @@
 
 use std::sync::Arc;
 
+use gjallarhorn_daemon::api::prometheus::{Series, query};
+use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH, State};
+use gjallarhorn_daemon::names::DEFAULT_SENDER;
 use gjallarhorn_engine::{FiringGroup, Severity};
 use gjallarhorn_service::http::{Answer, Route};
-use serde::{Deserialize, Serialize};
 
-use super::muted::{Listing, Mutes};
-use super::{Controls, status};
-use crate::api::prometheus::{Series, query};
-use crate::names::DEFAULT_SENDER;
+use crate::facts::muted::{Listing, Mutes};
+use crate::{Controls, status};
 
-pub(crate) const PATH: &str = "/v1/status";
 /// The jobs are those of the rules.
 const EXPORTERS: &str = r#"{__name__=~"up|gjallarhorn_build_info|gjallarhorn_role_active",job=~".*gjallarhorn-exporter.*"}"#;
-
-/// The body. `docs/router.md` describes its fields.
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Overview {
-    pub(crate) state: State,
-    pub(crate) version: String,
-    pub(crate) hosts: Vec<Host>,
-    pub(crate) open: Vec<Open>,
-    /// The running router may be of an earlier release.
-    #[serde(default)]
-    pub(crate) muted: Vec<String>,
-    #[serde(default)]
-    pub(crate) arriving: Vec<String>,
-    pub(crate) watchdog_age_seconds: Option<u64>,
-    pub(crate) problems: Vec<String>,
-}
-
-impl Overview {
-    pub(crate) fn add_problem(&mut self, problem: String) {
-        self.problems.push(problem);
-        if matches!(self.state, State::Healthy) {
-            self.state = State::Unknown;
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum State {
-    Healthy,
-    Faulty,
-    Unknown,
-}
-
-/// One exporter.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Host {
-    pub(crate) name: String,
-    pub(crate) job: String,
-    pub(crate) up: bool,
-    pub(crate) version: Option<String>,
-    pub(crate) roles: Vec<String>,
-}
-
-/// One group of alerts.
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Open {
-    id: String,
-    severity: String,
-    host: Option<String>,
-    pub(crate) line: String,
-    pub(crate) age_seconds: u64,
-    unknown: bool,
-    pub(crate) muted: bool,
-}
 
 pub(crate) fn route(controls: &Arc<Controls>, mutes: &Arc<Mutes>) -> Route {
     let guard = controls.access.guard();

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::ago;
-use crate::arrivals::refused::shown;
-use crate::arrivals::{Refused, Report};
-use crate::shared::Shared;
+use gjallarhorn_daemon::endpoint::arrivals::refused::shown;
+use gjallarhorn_daemon::endpoint::arrivals::{Refused, Report};
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::time::ago;
 
 /// For how long a webhook shows that its sender works.
 const FRESH_SECONDS: u64 = 600;

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_daemon::api::prometheus::Series;
+
 use super::numbers::KNOWN_FOR;
 use super::tile::{Fact, Kind, Tile};
 use super::words::{self, percent, share};
-use crate::api::prometheus::Series;
 
 /// The headings of [`Basics::cells`].
 pub(super) const COLUMNS: [&str; 4] = ["°C", "CPU", "RAM", "Disk"];

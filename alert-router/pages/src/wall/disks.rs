@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_daemon::api::prometheus::Series;
+use gjallarhorn_daemon::names::without_port;
 use gjallarhorn_engine::Labels;
 
 use super::tile::{Alert, Kind, State, Tile, label};
 use super::verdict::{FAULTS, NO_DATA, NO_SMART, OK, Verdict};
 use super::{named, words};
-use crate::api::prometheus::Series;
-use crate::names::without_port;
 
 /// The series that show health, and the numbers of a disk.
 const NUMBERS: [(&str, &str); 7] = [

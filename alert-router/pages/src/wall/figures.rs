@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_daemon::api::prometheus::Series;
+
 use super::named;
 use super::tile::{Kind, State, Tile};
-use crate::api::prometheus::Series;
-use crate::pages::without_backup::{LOST, NONE_YET};
+use crate::facts::without_backup::{LOST, NONE_YET};
 
 /// What a series is. The name of its variant is in the label `number`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

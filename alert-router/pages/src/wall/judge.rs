@@ -6,15 +6,15 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_daemon::api::prometheus::Series;
+use gjallarhorn_daemon::catalogue::LABEL;
 use gjallarhorn_engine::{Labels, Severity, Timestamp};
 use gjallarhorn_rules::custom::DEFAULT_SEVERITY;
 
 use super::numbers::KNOWN_FOR;
 use super::supply::Service;
 use super::tile::{Alert, Kind, Places, State, Tile, label};
-use crate::alerts::LABEL;
-use crate::api::prometheus::Series;
-use crate::pages::runbooks;
+use crate::runbooks;
 
 /// The three have different labels, so `or` keeps all series. Info alerts colour nothing, and there
 /// may be thousands about data without a backup. The state of the Watchdog proves that alerts can

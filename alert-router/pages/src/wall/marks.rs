@@ -1,12 +1,13 @@
 //! The small marks of a tile: one for each disk of a pool, or member of a cluster.
 
+use gjallarhorn_daemon::api::prometheus::Series;
+use gjallarhorn_daemon::names::without_port;
+
 use super::disks::Disk;
 use super::figures::Figure;
 use super::tile::{State, Tile, label};
 use super::tiles::Details;
 use super::{named, words};
-use crate::api::prometheus::Series;
-use crate::names::without_port;
 
 /// The most disks or members that are drawn.
 const MOST: usize = 36;

@@ -4,6 +4,9 @@
 //! asks, `row` has the words of a tile, `sheet` what a tap on it opens, and [`view`] makes the
 //! HTML. The script of the page keeps the clock, replaces the part that changes, and leaves out
 //! details until it fits the screen.
+//!
+//! `numbers`, `figures`, `disks` and `supply` have the queries of each kind of tile. `verdict` judges
+//! a disk, and `reasons.txt` has the words for each alert.
 
 mod basics;
 mod disks;
@@ -12,7 +15,7 @@ mod judge;
 mod marks;
 mod named;
 mod numbers;
-pub mod prometheus;
+pub(crate) mod prometheus;
 mod reasons;
 mod row;
 mod sections;
@@ -21,7 +24,7 @@ mod supply;
 mod tile;
 pub mod tiles;
 mod verdict;
-pub mod view;
+mod view;
 mod words;
 
 use std::sync::{Arc, LazyLock};
@@ -29,13 +32,13 @@ use std::sync::{Arc, LazyLock};
 use askama::Template;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use gjallarhorn_daemon::secrets::Secrets;
+use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_service::http::Route;
 use sha2::{Digest, Sha256};
 
-use super::muted::Mutes;
-use super::status;
-use crate::secrets::Secrets;
-use crate::shared::Shared;
+use crate::facts::muted::Mutes;
+use crate::status;
 use prometheus::{Numbers, Prometheus};
 use tiles::Details;
 use view::View;
@@ -88,7 +91,7 @@ pub(crate) fn route(
             } else {
                 Page { part: &part }.to_string()
             };
-            super::with_policy(200, html, &POLICY)
+            crate::with_policy(200, html, &POLICY)
         }
     })
 }
@@ -112,7 +115,7 @@ fn look(shared: &Shared, numbers: Numbers) -> View {
 }
 
 #[derive(Template)]
-#[template(path = "pages/wall/page.html")]
+#[template(path = "wall/page.html")]
 struct Page<'a> {
     /// The HTML of [`view::render`].
     part: &'a str,

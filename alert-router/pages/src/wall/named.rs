@@ -1,6 +1,6 @@
 //! One query for many numbers. Each series has the name of its number in the label `number`.
 
-use crate::api::prometheus::Series;
+use gjallarhorn_daemon::api::prometheus::Series;
 
 /// From the names and their queries.
 pub(super) fn query(parts: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>) -> String {

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use gjallarhorn_daemon::api::{self, Api};
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
 use super::tiles::{Details, Tile, details, queries, tiles};
-use crate::api::{self, Api};
 
 /// How long an answer is shown before Prometheus is asked again.
 const FRESH: Duration = Duration::from_secs(20);
@@ -18,7 +18,7 @@ const NO_RULES: &str = "Prometheus has just started, or the alert rules are not 
 
 /// What Prometheus said last.
 #[derive(Clone, Debug, Default)]
-pub struct Numbers {
+pub(crate) struct Numbers {
     /// The tiles, the worst first. After a failure they have their names, but no numbers.
     pub tiles: Vec<Tile>,
     /// Why numbers or colours are missing, as a sentence.
@@ -27,7 +27,7 @@ pub struct Numbers {
 
 /// A Prometheus server and its last answer.
 #[derive(Debug)]
-pub struct Prometheus {
+pub(crate) struct Prometheus {
     api: Api,
     last: Mutex<Option<(Instant, (Numbers, Details))>>,
 }
@@ -47,7 +47,7 @@ impl Prometheus {
     }
 
     /// The numbers, at most [`FRESH`] old. Several viewers share one answer, and a failure, too.
-    pub async fn numbers(&self) -> Numbers {
+    pub(crate) async fn numbers(&self) -> Numbers {
         self.everything().await.0
     }
 

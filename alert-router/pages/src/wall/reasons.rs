@@ -2,13 +2,13 @@
 
 use std::cmp::Reverse;
 
+use gjallarhorn_daemon::text::{first_names, printable, spaced};
 use gjallarhorn_engine::{FiringGroup, GroupId, Labels, Severity};
 
 use super::disks::{Disk, Disks};
 use super::tile::{Alert, label};
 use super::words::name;
-use crate::pages::problems::{page_path, without_mark};
-use crate::text::{first_names, printable, spaced};
+use crate::facts::problems::{page_path, without_mark};
 
 pub(super) const WORDS: &str = include_str!("reasons.txt");
 /// The most reasons on a tile.

@@ -1,5 +1,7 @@
 //! What is written and drawn for one tile.
 
+use gjallarhorn_daemon::text::{first_names, printable};
+use gjallarhorn_daemon::time::time_of_day;
 use sha2::{Digest, Sha256};
 
 use super::basics::Cell;
@@ -9,8 +11,6 @@ use super::reasons::Reason;
 use super::supply::Service;
 use super::tiles::{Details, Fact, Kind, State, Tile};
 use super::words::{LONGEST_NAME, bytes, counted, name, percent, seconds, share};
-use crate::text::{first_names, printable};
-use crate::time::time_of_day;
 
 /// A tile on the page. If there is no room, the page leaves out `extras`, then `details`, then what
 /// is drawn.

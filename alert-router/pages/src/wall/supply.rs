@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use gjallarhorn_daemon::api::prometheus::Series;
 use gjallarhorn_engine::Labels;
 
 use super::named;
 use super::numbers::KNOWN_FOR;
 use super::tile::{Alert, State, label};
 use super::words::{self, counted, seconds, share};
-use crate::api::prometheus::Series;
 
 /// The alerts about the network. They name no host.
 const NETWORK_ALERTS: [&str; 5] = [

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_daemon::names::without_port;
 use gjallarhorn_engine::{Labels, Timestamp};
-
-use crate::names::without_port;
 
 /// What a tile is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -152,13 +151,13 @@ impl Tile {
 
     /// Whether it is a host whose exporter does not answer.
     #[must_use]
-    pub fn is_down(&self) -> bool {
+    pub(crate) fn is_down(&self) -> bool {
         self.facts.get(&Fact::Down).is_some_and(|down| *down >= 1.0)
     }
 
     /// The host that it is, or is on; `None` for a cluster.
     #[must_use]
-    pub fn machine(&self) -> Option<&str> {
+    pub(crate) fn machine(&self) -> Option<&str> {
         match self.kind {
             Kind::Host => Some(&self.name),
             Kind::Pool | Kind::Backup | Kind::Coverage => Some(&self.host),
@@ -168,7 +167,7 @@ impl Tile {
 
     /// The same tile when its numbers are not known.
     #[must_use]
-    pub fn unknown(&self) -> Tile {
+    pub(crate) fn unknown(&self) -> Tile {
         let facts = self.facts.keys().map(|fact| (*fact, f64::NAN)).collect();
         Tile {
             facts,

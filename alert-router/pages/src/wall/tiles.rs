@@ -11,10 +11,12 @@ use super::figures::{self, Figures};
 use super::judge::{self, judge};
 use super::numbers::{QUERIES, Query};
 use super::supply::{self, Service, Supply};
+pub use super::tile::Alert;
 use super::tile::Places;
-pub use super::tile::{Alert, Fact, Kind, State, Tile};
-pub use crate::api::prometheus::Series;
-use crate::pages::read_back::{self as shares, Share};
+pub(crate) use super::tile::{Fact, Kind, State, Tile};
+use crate::facts::read_back as shares;
+use crate::facts::read_back::Share;
+pub(crate) use gjallarhorn_daemon::api::prometheus::Series;
 
 /// All queries, the alerts last.
 #[must_use]

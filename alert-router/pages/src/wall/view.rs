@@ -4,6 +4,7 @@
 use std::cmp::Reverse;
 
 use askama::Template;
+use gjallarhorn_daemon::time::time_of_day;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
 use super::basics::COLUMNS;
@@ -14,10 +15,10 @@ use super::sheet::Sheet;
 use super::supply::Service;
 use super::tiles::{Details, Kind, State, Tile};
 use super::words::name as short;
-use crate::pages::muted::Listing;
-use crate::pages::problems::{Problem, facts_about, page_path, problems, without_mark};
-use crate::pages::{close, runbooks};
-use crate::time::time_of_day;
+use crate::facts::muted::Listing;
+use crate::facts::problems::{Problem, facts_about, page_path, problems, without_mark};
+use crate::mute::close;
+use crate::runbooks;
 
 /// The most alerts on the page.
 const SHOWN: usize = 50;
@@ -32,7 +33,7 @@ const DETAILED: usize = 10;
 
 /// Everything that the page shows.
 #[derive(Clone, Debug)]
-pub struct View {
+pub(crate) struct View {
     /// The alerts that fire.
     pub alerts: Vec<FiringGroup>,
     /// Why alerts may be missing, as sentences.
@@ -48,7 +49,7 @@ pub struct View {
 }
 
 #[derive(Template)]
-#[template(path = "pages/wall/view.html")]
+#[template(path = "wall/view.html")]
 struct Part {
     view: View,
     problems: Vec<Problem>,

@@ -1,7 +1,7 @@
 //! Numbers and names as the wall writes them.
 
-use crate::text::printable;
-use crate::time::span;
+use gjallarhorn_daemon::text::printable;
+use gjallarhorn_daemon::time::span;
 
 /// The most characters of a name.
 pub(super) const LONGEST_NAME: usize = 40;

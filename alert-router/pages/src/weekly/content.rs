@@ -4,18 +4,18 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use gjallarhorn_daemon::control::overview::Overview;
+use gjallarhorn_daemon::ledger::episodes;
+use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::time::{ago, day_and_time, formatted};
 use gjallarhorn_engine::{Labels, Report, Severity, Timestamp};
 
 use super::numbers::{NO_DATA, Numbers};
-use crate::ledger::episodes;
-use crate::ledger::reader::LedgerReader;
-use crate::pages::Controls;
-use crate::pages::ago;
-use crate::pages::muted::{Listing, Mutes};
-use crate::pages::overview::{Overview, overview};
-use crate::pages::problems::{Problem, facts_about, page_path, problems, without_advice};
-use crate::shared::Shared;
-use crate::time::{day_and_time, formatted};
+use crate::Controls;
+use crate::facts::muted::{Listing, Mutes};
+use crate::facts::problems::{Problem, facts_about, page_path, problems, without_advice};
+use crate::status::overview::overview;
 
 const WEEK_MS: i64 = 7 * 24 * 3600 * 1000;
 /// A week with shorter gaps, such as those of reboots, can still be green.

@@ -1,5 +1,7 @@
 //! Sends the weekly report. [`content`] makes it, with the lines that [`numbers`] gets from
 //! Prometheus.
+//!
+//! Its layout is in the engine's `render/report.rs`.
 
 mod content;
 mod numbers;
@@ -8,6 +10,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
+use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::secrets::Credentials;
+use gjallarhorn_daemon::targets::discord::request;
+use gjallarhorn_daemon::targets::discord::transport::Webhook;
+use gjallarhorn_daemon::targets::mail::Mail;
+use gjallarhorn_daemon::targets::{delivered, stop_if_gone};
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{TargetName, Timestamp};
 use jiff::ToSpan as _;
@@ -16,14 +24,8 @@ use jiff::tz::TimeZone;
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 
-use crate::ledger::reader::LedgerReader;
-use crate::pages::Controls;
-use crate::pages::muted::Mutes;
-use crate::secrets::Credentials;
-use crate::targets::discord::request;
-use crate::targets::discord::transport::Webhook;
-use crate::targets::mail::Mail;
-use crate::targets::{delivered, stop_if_gone};
+use crate::Controls;
+use crate::facts::muted::Mutes;
 
 /// The local hour on Sunday at which a report is due.
 const HOUR: i64 = 9;

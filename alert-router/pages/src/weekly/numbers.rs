@@ -4,14 +4,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use gjallarhorn_daemon::api::Api;
+use gjallarhorn_daemon::api::prometheus::{Series, query};
+use gjallarhorn_daemon::names::without_port;
+use gjallarhorn_daemon::time::ago;
 use gjallarhorn_engine::Labels;
 
-use crate::api::Api;
-use crate::api::prometheus::{Series, query};
-use crate::frame::ago;
-use crate::names::without_port;
-use crate::pages::read_back::{self, Share};
-use crate::pages::without_backup::{LOST, NONE_YET};
+use crate::facts::read_back::{self, Share};
+use crate::facts::without_backup::{LOST, NONE_YET};
 
 pub(super) const NO_DATA: &str = "no data";
 

@@ -3,19 +3,18 @@
 use std::process::ExitCode;
 
 use gjallarhorn_client::Method;
+use gjallarhorn_daemon::control::{CLOSE_PATH, CODE_PATH};
+use gjallarhorn_install::flags::Options;
+use gjallarhorn_install::local;
+use gjallarhorn_install::outcome::{WRONG, read_config, report};
+use gjallarhorn_install::running::last_config;
 use gjallarhorn_service::runtime;
 use url::form_urlencoded::Serializer;
-
-use super::cli::Options;
-use super::running::last_config;
-use super::{WRONG, local, read_config, report, serve};
-use crate::pages::close;
-use crate::pages::login::CODE_PATH;
 
 /// Sends a request, and prints the answer.
 pub(super) fn post(options: &Options, path: &str, query: &[(&str, &str)]) -> ExitCode {
     // While its file has a mistake, the router runs with the last good one.
-    let source = serve::source(options);
+    let source = options.source();
     let usable = source.config().ok().or_else(|| last_config(options));
     let Some(config) = usable.or_else(|| read_config(&source)) else {
         return WRONG.into();
@@ -42,7 +41,7 @@ pub(super) fn login(options: &Options) -> ExitCode {
 pub(super) fn close(options: &Options, what: &[String], all: bool) -> ExitCode {
     post(
         options,
-        close::API_PATH,
+        CLOSE_PATH,
         &[
             ("what", &what.join(" ")),
             ("all", if all { "1" } else { "0" }),

@@ -2,14 +2,15 @@
 
 use std::process::ExitCode;
 
-use super::cli::Options;
-use super::{FAILED, WRONG, complain, print, read_config, serve};
-use crate::ledger;
+use gjallarhorn_daemon::ledger;
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_install::flags::Options;
+use gjallarhorn_install::outcome::{FAILED, WRONG, complain, read_config};
 
 /// Explains an alert, or what went wrong lately.
 #[must_use]
-pub fn run(options: &Options, what: Option<&str>) -> ExitCode {
-    let Some(config) = read_config(&serve::source(options)) else {
+pub(crate) fn run(options: &Options, what: Option<&str>) -> ExitCode {
+    let Some(config) = read_config(&options.source()) else {
         return WRONG.into();
     };
     let told = match what {

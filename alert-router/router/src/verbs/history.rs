@@ -2,10 +2,11 @@
 
 use std::process::ExitCode;
 
-use super::cli::Options;
-use super::{FAILED, WRONG, complain, print, read_config, serve};
-use crate::clock::machine_time;
-use crate::ledger::history::{episodes, frequent, text};
+use gjallarhorn_daemon::clock::machine_time;
+use gjallarhorn_daemon::ledger::history::{episodes, frequent, text};
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_install::flags::Options;
+use gjallarhorn_install::outcome::{FAILED, WRONG, complain, read_config};
 
 const DAY_MS: i64 = 24 * 3_600_000;
 /// The most alerts that are printed.
@@ -13,8 +14,8 @@ const MOST: usize = 200;
 
 /// Prints the alerts of the last `days` days.
 #[must_use]
-pub fn run(options: &Options, days: u16) -> ExitCode {
-    let Some(config) = read_config(&serve::source(options)) else {
+pub(crate) fn run(options: &Options, days: u16) -> ExitCode {
+    let Some(config) = read_config(&options.source()) else {
         return WRONG.into();
     };
     let now = machine_time().0;

@@ -2,11 +2,11 @@
 
 use std::process::ExitCode;
 
-use super::cli::Options;
-use crate::endpoint::maintenance::PATH;
+use gjallarhorn_daemon::control::MAINTENANCE_PATH;
+use gjallarhorn_install::flags::Options;
 
 /// Sends the request, and prints the answer.
 #[must_use]
-pub fn run(options: &Options, host: &str, time: &str) -> ExitCode {
-    super::ask::post(options, PATH, &[("host", host), ("time", time)])
+pub(crate) fn run(options: &Options, host: &str, time: &str) -> ExitCode {
+    super::ask::post(options, MAINTENANCE_PATH, &[("host", host), ("time", time)])
 }

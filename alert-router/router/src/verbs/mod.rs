@@ -1,40 +1,26 @@
-//! The command line: what can be asked, and who answers.
+//! Hands each verb to its function. The verbs here are small: they read the journal, or ask the
+//! running router. Those that change or check an installation are in `gjallarhorn_install`.
 
-mod alerts;
 mod ask;
-pub mod check;
-pub mod cli;
-pub mod explain;
-pub mod history;
-pub mod local;
-pub mod maintenance;
-mod pods;
-mod prometheus_version;
-pub(crate) mod receiver;
-pub mod render;
-mod running;
-pub mod send_test;
-pub mod serve;
-pub mod setup;
+mod explain;
+mod history;
+mod maintenance;
+mod render;
 mod status;
 mod stuck_pods;
-mod system;
 
 use std::process::ExitCode;
 
 use clap::FromArgMatches as _;
 use clap_complete::Shell;
-use gjallarhorn_service::failure::chain;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_install::flags::Options;
+use gjallarhorn_install::outcome::report;
+use gjallarhorn_install::{alerts, check, running, send_test, setup};
 
-use crate::config::file::Config;
-use crate::serve::reload::Source;
-pub use crate::terminal::print;
-use cli::{Command, CommandLine, Options};
-
-/// Something failed.
-pub const FAILED: u8 = 1;
-/// Flags or configuration are wrong.
-pub const WRONG: u8 = 2;
+use crate::cli::{self, Command, CommandLine};
+use crate::serve;
 
 /// Does what the arguments of [`cli::command`] ask for.
 ///
@@ -68,8 +54,8 @@ pub(crate) fn run_command(verb: Option<Command>, mut options: Options) -> ExitCo
             source,
         } => render::run(&fixture, target, &source),
         Command::SendTest { targets } => send_test::run(&options, &targets),
-        Command::Alerts(flags) => alerts::run(&options, &flags),
-        Command::Rules(to) if to.is_plain() => alerts::write_plain(&options, &to),
+        Command::Alerts(flags) => alerts::command::run(&options, &flags),
+        Command::Rules(to) if to.is_plain() => alerts::command::write_plain(&options, &to),
         Command::Rules(to) => report(to.write_rules()),
         Command::Dashboards(to) => report(to.write_dashboards()),
         Command::Completions { shell } => completions(shell),
@@ -82,39 +68,9 @@ pub(crate) fn run_command(verb: Option<Command>, mut options: Options) -> ExitCo
     }
 }
 
-fn report(outcome: anyhow::Result<String>) -> ExitCode {
-    exit_code(outcome.map(|text| print(&text)))
-}
-
-/// Prints the error, if there is one.
-fn exit_code(outcome: anyhow::Result<()>) -> ExitCode {
-    match outcome {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            complain(error.as_ref());
-            FAILED.into()
-        }
-    }
-}
-
-/// Reads the configuration. `None` if it is invalid, after printing why.
-pub(crate) fn read_config(source: &Source) -> Option<Config> {
-    source
-        .config()
-        .map_err(|error| complain(error.as_ref()))
-        .ok()
-}
-
-/// Prints an error and everything behind it on one line.
-pub fn complain(error: &dyn std::error::Error) {
-    use std::io::Write as _;
-    let words = chain(error);
-    let _ = writeln!(std::io::stderr(), "gjallarhorn-router: {words}");
-}
-
 /// Prints the completions for a shell.
 #[must_use]
-pub fn completions(shell: Shell) -> ExitCode {
+pub(crate) fn completions(shell: Shell) -> ExitCode {
     let mut text = Vec::new();
     clap_complete::generate(shell, &mut cli::command(), "gjallarhorn-router", &mut text);
     print(&String::from_utf8_lossy(&text));
@@ -123,7 +79,7 @@ pub fn completions(shell: Shell) -> ExitCode {
 
 /// Prints the man page.
 #[must_use]
-pub fn man_page() -> ExitCode {
+pub(crate) fn man_page() -> ExitCode {
     let mut text = Vec::new();
     // Writing to memory cannot fail.
     let _ = clap_mangen::Man::new(cli::command()).render(&mut text);

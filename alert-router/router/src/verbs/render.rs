@@ -5,17 +5,17 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_daemon::clock::machine_time;
+use gjallarhorn_daemon::targets::discord::request;
 use gjallarhorn_engine::{Limits, Preview, parse, preview};
+use gjallarhorn_install::outcome::report;
 use gjallarhorn_service::bounded;
 
-use super::cli::Medium;
-use super::report;
-use crate::clock::machine_time;
-use crate::targets::discord::request;
+use crate::cli::Medium;
 
 /// Renders the webhook in `fixture`.
 #[must_use]
-pub fn run(fixture: &Path, target: Medium, source: &str) -> ExitCode {
+pub(crate) fn run(fixture: &Path, target: Medium, source: &str) -> ExitCode {
     report(read(fixture).and_then(|body| shown(&body, target, source)))
 }
 

@@ -6,15 +6,15 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_client::Method;
+use gjallarhorn_daemon::control::overview::{Host, Overview, PATH, State};
+use gjallarhorn_daemon::time::ago;
+use gjallarhorn_install::flags::Options;
+use gjallarhorn_install::outcome::{FAILED, WRONG, read_config, report};
+use gjallarhorn_install::{local, running};
 use gjallarhorn_service::runtime;
 
-use super::cli::Options;
-use super::{FAILED, WRONG, local, read_config, report, running, serve};
-use crate::pages::ago;
-use crate::pages::overview::{Host, Overview, PATH, State};
-
 pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
-    let Some(config) = read_config(&serve::source(options)) else {
+    let Some(config) = read_config(&options.source()) else {
         return WRONG.into();
     };
     let mistake = running::compare(options).mistake();

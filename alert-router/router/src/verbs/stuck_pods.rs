@@ -8,13 +8,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_client::{Client, Method, Request, Settings};
+use gjallarhorn_install::flags::Options;
+use gjallarhorn_install::outcome::report;
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::signal::{Asked, Signals};
 use gjallarhorn_service::{log, runtime};
 use serde_json::{Value, json};
-
-use super::cli::Options;
-use super::report;
 
 /// Where a pod finds the credentials of its service account.
 const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";

@@ -136,7 +136,7 @@ fn no_page_shows_a_signed_link_even_if_the_login_is_off() {
     router.until("/v1/ledger", "attempt preview/1:");
     let group = between(&router.ask("GET", "/", "").1, "href=\"/alert/", &['"']).concat();
     let key =
-        gjallarhorn_router::pages::signed::Key::read(&router.state()).expect("the key of links");
+        gjallarhorn_daemon::access::key::Key::read(&router.state()).expect("the key of links");
     let signed = format!("open/{group}/99999999999");
     let (alert, signed) = (
         format!("/alert/{group}"),

@@ -1,6 +1,6 @@
 //! Labels and annotations stay text on every page.
 
-use gjallarhorn_router::pages::signed::Key;
+use gjallarhorn_daemon::access::key::Key;
 use serde_json::{Value, json};
 
 use super::guards::between;

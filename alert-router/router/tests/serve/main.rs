@@ -15,21 +15,13 @@ use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
-#[path = "serve/alert_page.rs"]
 mod alert_page;
-#[path = "serve/guards.rs"]
 mod guards;
-#[path = "serve/hostile.rs"]
 mod hostile;
-#[path = "serve/newer_checks.rs"]
 mod newer_checks;
-#[path = "serve/refused.rs"]
 mod refused;
-#[path = "serve/scrapes.rs"]
 mod scrapes;
-#[path = "serve/status.rs"]
 mod status;
-#[path = "serve/unknown.rs"]
 mod unknown;
 
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30);

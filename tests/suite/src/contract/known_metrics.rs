@@ -51,7 +51,7 @@ impl KnownMetrics {
         let foreign = gjallarhorn_rig::place::checkout().join("rules/foreign-families.yaml");
         gjallarhorn_exporter::tables()
             .fold(Self::default(), Self::with_table)
-            .with_table(gjallarhorn_router::families::TABLE)
+            .with_table(gjallarhorn_daemon::metrics::families::TABLE)
             .with_recorded()
             .with_foreign(&crate::tree::read(&foreign)?)
     }

@@ -42,7 +42,7 @@ mod tests {
     fn missing(row: &str) -> usize {
         let files = [
             "common/zfs/src/lib.rs",
-            "alert-router/router/src/targets/mail/mod.rs",
+            "alert-router/daemon/src/targets/mail/mod.rs",
             "README.md",
         ];
         missing_paths(

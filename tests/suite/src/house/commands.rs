@@ -282,7 +282,7 @@ fn program_of(word: &str) -> Option<&str> {
 /// Why the program would refuse its command line.
 fn refused(words: &[String]) -> Option<String> {
     let command = match program_of(words.first()?)? {
-        "gjallarhorn-router" => gjallarhorn_router::verbs::cli::command(),
+        "gjallarhorn-router" => gjallarhorn_router::command(),
         _ => gjallarhorn_exporter::command(),
     };
     let count = words.len();

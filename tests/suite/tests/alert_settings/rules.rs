@@ -1,7 +1,7 @@
 //! Every setting of every alert changes its rules, in the same way in the router and in the chart.
 
 use anyhow::ensure;
-use gjallarhorn_router::alerts::catalogue;
+use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_rules::catalogue::{Alert, Number};
 
 use super::*;

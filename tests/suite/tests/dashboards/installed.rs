@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
-use gjallarhorn_router::alerts::Source;
+use gjallarhorn_install::alerts::Source;
 use serde_json::Value;
 
 use crate::alert_settings::{helm, of_chart};

@@ -1,7 +1,8 @@
 //! The plain rules, and the default ones as `setup` and the chart write them, fire on the same
 //! series as the default rule files do.
 
-use gjallarhorn_router::alerts::{LABEL, Source};
+use gjallarhorn_daemon::catalogue::LABEL;
+use gjallarhorn_install::alerts::Source;
 
 use super::*;
 use crate::alert_settings::{helm, of_chart};

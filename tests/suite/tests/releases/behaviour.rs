@@ -64,7 +64,7 @@ pub(super) fn list(programs: &Path, sources: &Path, release: &'static str) -> Re
         defaults::list(programs, sources)?,
         router_statuses(&programs.join(ROUTER), release, &objects)?,
         router_fields(programs.join(ROUTER), release)?,
-        exporter_responses(&programs.join(EXPORTER), release)?,
+        exporter_responses(&programs.join(EXPORTER))?,
         exit_codes(programs)?,
         alert_labels(&sources.join("rules"))?,
         objects.iter().flat_map(identity).collect(),
@@ -183,9 +183,9 @@ fn router_fields(program: PathBuf, release: &'static str) -> Result<Lines> {
 }
 
 /// On a machine that has nothing for its roles.
-fn exporter_responses(program: &Path, release: &str) -> Result<Lines> {
+fn exporter_responses(program: &Path) -> Result<Lines> {
     let folder = temporary()?;
-    let (running, port) = interface::serving(program, release, folder.path())?;
+    let (running, port) = interface::serving(program, folder.path())?;
     let mut lines = statuses("exporter", port, &[])?;
     for path in ["/v1/quorum", "/v1/safe-to-stop?node=pi-2"] {
         let reply = http::get(&format!("http://127.0.0.1:{port}{path}"))?;

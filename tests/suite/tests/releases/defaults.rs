@@ -143,7 +143,7 @@ fn the_defaults_that_no_schema_states_are_kept() -> Result<()> {
         .context("no mapping")?
     {
         let changed = match name.as_str() {
-            "router" => changed::<gjallarhorn_router::config::Config>(part),
+            "router" => changed::<gjallarhorn_daemon::config::Config>(part),
             "backup" => changed::<gjallarhorn_role_backup::Config>(part),
             "house" => changed::<gjallarhorn_role_house::Config>(part),
             "node" => changed::<gjallarhorn_role_node::Config>(part),

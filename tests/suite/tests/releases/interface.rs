@@ -27,7 +27,7 @@ pub(super) fn requests() -> impl Iterator<Item = (&'static str, &'static str)> {
 /// of the last release.
 pub(super) fn list(programs: &Path, sources: &Path) -> Result<Lines> {
     let mut lines = declared(programs, sources)?;
-    for line in exporter(&programs.join(EXPORTER), LAST_RELEASE)? {
+    for line in exporter(&programs.join(EXPORTER))? {
         lines.insert(format!("exporter {line}"));
     }
     for line in router(programs.join(ROUTER))? {
@@ -159,15 +159,10 @@ fn routes(port: u16) -> Result<Lines> {
 }
 
 /// An exporter with all roles that have routes, and its port. The empty folder is its root.
-pub(super) fn serving(program: &Path, release: &str, folder: &Path) -> Result<(Running, u16)> {
+pub(super) fn serving(program: &Path, folder: &Path) -> Result<(Running, u16)> {
     let port = free_port()?;
     let pings = "backup: {pings: {key-file: 'env:KEY'}, targets: {photos: {runs: {}}}}";
-    let (roles, config) = if release == FIRST {
-        ("zfs,quorum", "")
-    } else {
-        ("zfs,quorum,backup", pings)
-    };
-    fs::write(folder.join("file"), config)?;
+    fs::write(folder.join("file"), pings)?;
     let serve = Program::new("exporter", program)
         .env("KEY", "0123456789abcdef0123456789abcdef")
         .within(folder);
@@ -176,7 +171,7 @@ pub(super) fn serving(program: &Path, release: &str, folder: &Path) -> Result<(R
         "--state-dir=.",
         "--config=file",
         "--role",
-        roles,
+        "zfs,quorum,backup",
     ]);
     let mut running = serve
         .arg(format!("--web.listen-address=127.0.0.1:{port}"))
@@ -191,9 +186,9 @@ pub(super) fn serving(program: &Path, release: &str, folder: &Path) -> Result<(R
 
 /// The routes, and the metrics of the family table. Those about sources are compared by their
 /// series, in `state.rs`.
-fn exporter(program: &Path, release: &str) -> Result<Lines> {
+fn exporter(program: &Path) -> Result<Lines> {
     let folder = temporary()?;
-    let (_running, port) = serving(program, release, folder.path())?;
+    let (_running, port) = serving(program, folder.path())?;
     let mut lines = routes(port)?;
     let families: Vec<Value> = serde_json::from_str(&output(
         Command::new(program).args(["families", "--format=json"]),
@@ -315,7 +310,7 @@ fn nothing_that_the_last_release_had_is_removed() -> Result<()> {
 fn the_example_configuration_of_the_last_release_is_valid() -> Result<()> {
     let config =
         gjallarhorn_service::config::load(&recording(LAST_RELEASE, "router.example.yaml"))?;
-    assert_eq!(gjallarhorn_router::config::complaints(&config, false), []);
+    assert_eq!(gjallarhorn_daemon::config::complaints(&config, false), []);
     Ok(())
 }
 

@@ -4,8 +4,8 @@ use std::io;
 
 use flate2::Compression;
 use flate2::read::{GzDecoder, GzEncoder};
+use gjallarhorn_daemon::journal::Store;
 use gjallarhorn_rig::wait::unix_now;
-use gjallarhorn_router::journal::Store;
 use rusqlite::Connection;
 use rusqlite::config::DbConfig;
 use serde::{Deserialize, Serialize};

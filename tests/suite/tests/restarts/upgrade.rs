@@ -5,9 +5,10 @@
 
 use std::path::Path;
 
+use gjallarhorn_daemon::catalogue::LABEL;
+use gjallarhorn_install::alerts::Source;
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::peer::given;
-use gjallarhorn_router::alerts::{LABEL, Source};
 use serde::Deserialize as _;
 use serde_json::Value;
 

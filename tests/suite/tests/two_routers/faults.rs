@@ -3,11 +3,11 @@
 //! most of a core; without that, Prometheus is late. `GJALLARHORN_SEED` gives other faults.
 
 use anyhow::{Result, anyhow, ensure};
+use gjallarhorn_daemon::time::rfc3339;
 use gjallarhorn_rig::dice::Dice;
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::pair::{Link, NAMES, Pair, Part};
 use gjallarhorn_rig::wait::{unix_now, until};
-use gjallarhorn_router::time::rfc3339;
 use serde_json::json;
 
 use super::story::{Story, TOLD_WITHIN, Tally, report};

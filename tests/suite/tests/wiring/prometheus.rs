@@ -1,26 +1,25 @@
 //! Mistakes in Prometheus, and both servers behind TLS, a password and a path.
 
 use anyhow::{Context as _, Result};
+use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::secrets::Credentials;
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::{checkout, free_port, temporary};
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
-use gjallarhorn_router::api::alertmanager::Alertmanagers;
-use gjallarhorn_router::config::Config;
-use gjallarhorn_router::secrets::Credentials;
 use gjallarhorn_service::config::load;
 use gjallarhorn_service::runtime;
 use gjallarhorn_suite::tree::read;
 
 use super::stack::{Guard, Stack, Version};
 
-/// The Watchdog of kube-prometheus, and one of our alerts as the releases had it.
+/// The Watchdog of kube-prometheus.
 const OTHER_RULES: &str = "groups:
   - name: other
     rules:
       - {alert: Watchdog, expr: vector(1), labels: {severity: none}, annotations: {runbook_url: 'https://example.org/watchdog'}}
-      - {alert: PiThrottled, expr: up == 2, labels: {severity: warning}, annotations: {runbook_url: /runbooks/PiThrottled}}
 ";
 
 fn mistakes_in_jobs_and_rules(version: Version) -> Result<()> {
@@ -92,7 +91,7 @@ fn mistakes_in_jobs_and_rules(version: Version) -> Result<()> {
     Ok(())
 }
 
-fn rules_of_another_project_or_release(version: Version) -> Result<()> {
+fn rules_of_another_project(version: Version) -> Result<()> {
     let stack = Stack::start(version)?;
     let other = stack.folder.path().join("other.yaml");
     std::fs::write(&other, OTHER_RULES)?;
@@ -213,6 +212,6 @@ fn tls_a_password_and_a_path(version: Version) -> Result<()> {
 
 with_both_versions!(
     mistakes_in_jobs_and_rules,
-    rules_of_another_project_or_release,
+    rules_of_another_project,
     tls_a_password_and_a_path
 );

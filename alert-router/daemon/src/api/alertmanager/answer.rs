@@ -1,5 +1,7 @@
 //! What Alertmanager's API says (`api/v2/openapi.yaml` of its source).
 
+#![expect(missing_docs, reason = "Alertmanager's API describes the fields")]
+
 use std::collections::BTreeMap;
 
 use gjallarhorn_engine::{Engine, Labels, Severity, Suppression, Timestamp};
@@ -14,23 +16,23 @@ const MAX_EVIDENCE: usize = 128 << 10;
 #[serde(default)]
 pub struct Group {
     pub(crate) labels: Value,
-    pub(crate) receiver: Receiver,
-    pub(crate) alerts: Vec<Alert>,
+    pub receiver: Receiver,
+    pub alerts: Vec<Alert>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Receiver {
-    pub(crate) name: String,
+pub struct Receiver {
+    pub name: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Alert {
+pub struct Alert {
     pub(crate) fingerprint: String,
     pub(crate) status: Status,
-    pub(crate) labels: BTreeMap<String, String>,
-    pub(crate) annotations: Value,
+    pub labels: BTreeMap<String, String>,
+    pub annotations: Value,
     starts_at: Value,
     #[serde(rename = "generatorURL")]
     generator_url: Value,
@@ -38,8 +40,8 @@ pub(crate) struct Alert {
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Status {
-    pub(crate) state: String,
+pub struct Status {
+    pub state: String,
     /// The ids of silences.
     silenced_by: Vec<String>,
     /// The time intervals that mute it. Versions before 0.28 do not say.
@@ -49,32 +51,32 @@ pub(crate) struct Status {
 /// An alert with the receivers that were chosen for it.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Routed {
-    pub(crate) annotations: Labels,
-    pub(crate) receivers: Vec<Receiver>,
-    pub(crate) status: Status,
+pub struct Routed {
+    pub annotations: Labels,
+    pub receivers: Vec<Receiver>,
+    pub status: Status,
 }
 
 /// What Alertmanager says about itself.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct About {
-    pub(crate) config: Original,
+pub struct About {
+    pub config: Original,
     #[serde(default)]
-    pub(crate) cluster: Cluster,
+    pub cluster: Cluster,
     #[serde(default)]
-    pub(crate) version_info: Labels,
+    pub version_info: Labels,
 }
 
 #[derive(Deserialize)]
-pub(crate) struct Original {
-    pub(crate) original: String,
+pub struct Original {
+    pub original: String,
 }
 
 #[derive(Default, Deserialize)]
-pub(crate) struct Cluster {
+pub struct Cluster {
     /// With itself. Without a cluster there are none.
-    pub(crate) peers: Option<Vec<de::IgnoredAny>>,
+    pub peers: Option<Vec<de::IgnoredAny>>,
 }
 
 /// A silence of Alertmanager.
@@ -98,7 +100,8 @@ pub(super) fn end_of_silence<'de, D: Deserializer<'de>>(
 }
 
 impl Alert {
-    pub(crate) fn is_watchdog(&self) -> bool {
+    /// Whether it is the Watchdog alert of any project.
+    pub fn is_watchdog(&self) -> bool {
         self.labels
             .get("alertname")
             .is_some_and(|name| name == "Watchdog")
@@ -113,7 +116,8 @@ impl Alert {
         self.status.state == "active" && self.status.muted_by.as_ref().is_none_or(Vec::is_empty)
     }
 
-    pub(crate) fn is_silenced_by(&self, id: &str) -> bool {
+    /// Whether the silence with this id holds it back.
+    pub fn is_silenced_by(&self, id: &str) -> bool {
         self.status.silenced_by.iter().any(|one| one == id)
     }
 
@@ -123,7 +127,7 @@ impl Alert {
     }
 
     /// The Watchdog alert must arrive as a webhook, or nobody would notice that webhooks do not.
-    pub(crate) fn is_for_a_person(&self) -> bool {
+    pub fn is_for_a_person(&self) -> bool {
         !self.is_watchdog()
             && self
                 .labels
@@ -161,7 +165,7 @@ impl Alert {
     }
 
     /// The same with its texts, and with its runbook, which shows whose alert it is.
-    pub(crate) fn with_texts(&self) -> gjallarhorn_engine::Alert {
+    pub fn with_texts(&self) -> gjallarhorn_engine::Alert {
         const MAX_TEXT: usize = 2000;
         let mut alert = self.firing();
         for name in ["summary", "description", "message", "runbook_url"] {
@@ -174,7 +178,7 @@ impl Alert {
     }
 
     /// Why Alertmanager does not send it. Of several silences the last one counts.
-    pub(crate) fn suppression(&self, silences: &[Silence]) -> Option<Suppression> {
+    pub fn suppression(&self, silences: &[Silence]) -> Option<Suppression> {
         let is_own = |silence: &&Silence| self.status.silenced_by.contains(&silence.id);
         let end = silences
             .iter()
@@ -198,12 +202,13 @@ pub struct Answer {
 }
 
 impl Answer {
-    pub(crate) fn alerts(&self) -> impl Iterator<Item = &Alert> {
+    /// The alerts of all groups.
+    pub fn alerts(&self) -> impl Iterator<Item = &Alert> {
         self.groups.iter().flat_map(|group| &group.alerts)
     }
 
     /// Gives each alert whose exporter has moved the fingerprint under which the engine knows it.
-    pub(crate) fn follow_moves(&mut self, engine: &Engine) {
+    pub fn follow_moves(&mut self, engine: &Engine) {
         let listed: Vec<_> = self
             .alerts()
             .map(|alert| (alert.firing(), !alert.is_sent()))
@@ -218,7 +223,7 @@ impl Answer {
 
     /// Whether it does not say which alerts a time interval mutes.
     #[must_use]
-    pub fn hides_muting(&self) -> bool {
+    pub(crate) fn hides_muting(&self) -> bool {
         self.alerts().any(|alert| alert.status.muted_by.is_none())
     }
 
@@ -240,7 +245,7 @@ impl Answer {
 
     /// Whether any alert is silenced.
     #[must_use]
-    pub fn has_silenced(&self) -> bool {
+    pub(crate) fn has_silenced(&self) -> bool {
         self.alerts()
             .any(|alert| !alert.status.silenced_by.is_empty())
     }

@@ -16,15 +16,15 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::{Api, Asked};
-use crate::config::Access;
-use crate::config::file::Config;
+use crate::config::{Access, Config};
 use crate::secrets::Credentials;
-pub(crate) use answer::{About, Alert, Receiver, Routed, Status};
+pub use answer::{About, Alert, Receiver, Routed, Status};
 pub use answer::{Answer, Group, Silence};
-pub(crate) use silences::{Listed, Standing};
+pub use silences::Listed;
+pub use silences::Standing;
 
 /// A part of the name that `setup` and the chart give the receiver.
-pub(crate) const USUAL_RECEIVER: &str = "gjallarhorn";
+pub const USUAL_RECEIVER: &str = "gjallarhorn";
 /// The largest answer.
 const LIMIT_BYTES: usize = 16 << 20;
 /// How long a person waits for the second Alertmanager of a pair, once the first has answered.
@@ -32,11 +32,13 @@ const WAIT_FOR_COPY: Duration = Duration::from_millis(500);
 /// The same for an Alertmanager that may have other alerts.
 const WAIT_FOR_OTHER: Duration = Duration::from_secs(5);
 const GROUPS: &str = "/api/v2/alerts/groups";
-pub(crate) const SILENCES: &str = "/api/v2/silences";
-pub(crate) const STATUS: &str = "/api/v2/status";
+/// The path of all silences.
+pub const SILENCES: &str = "/api/v2/silences";
+/// The path of [`About`].
+pub const STATUS: &str = "/api/v2/status";
 
 /// The path of the alerts with this name, which needs no escaping.
-pub(crate) fn named(name: &str) -> String {
+pub fn named(name: &str) -> String {
     format!("/api/v2/alerts?filter=alertname%3D%22{name}%22")
 }
 
@@ -132,7 +134,7 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// None does.
-    pub(crate) async fn answering(&self) -> Result<(Alertmanagers, Answer)> {
+    pub async fn answering(&self) -> Result<(Alertmanagers, Answer)> {
         let (servers, groups) = self.list(GROUPS).await?;
         Ok((
             Alertmanagers { servers, ..*self },
@@ -147,7 +149,7 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// None answers.
-    pub(crate) async fn with_silences(&self) -> Result<(Answer, Vec<Standing>)> {
+    pub async fn with_silences(&self) -> Result<(Answer, Vec<Standing>)> {
         let (answering, mut answer) = self.answering().await?;
         let mut all = answering.silences().await?;
         // Each Alertmanager of a cluster has all of them.
@@ -233,7 +235,7 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// No Alertmanager answers.
-    pub(crate) async fn own_silences(
+    pub async fn own_silences(
         &self,
         alerts: &[Labels],
     ) -> Result<BTreeMap<String, Timestamp>> {
@@ -258,7 +260,7 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// None ends it.
-    pub(crate) async fn expire(&self, id: &str) -> Result<()> {
+    pub async fn expire(&self, id: &str) -> Result<()> {
         let mut result = Err(anyhow!("there is no Alertmanager"));
         for server in &self.servers {
             let ended = server

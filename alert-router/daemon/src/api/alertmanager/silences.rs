@@ -19,10 +19,12 @@ pub(super) const LASTING: &str =
 /// A silence in `/api/v2/silences`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Listed {
-    pub(crate) id: String,
+pub struct Listed {
+    /// Its id in Alertmanager.
+    pub id: String,
+    /// Its end.
     #[serde(deserialize_with = "end_of_silence")]
-    pub(crate) ends_at: jiff::Timestamp,
+    pub ends_at: jiff::Timestamp,
     #[serde(default)]
     created_by: String,
     #[serde(default)]
@@ -54,19 +56,22 @@ impl Matcher {
 
 /// One of our silences that holds.
 #[derive(Debug)]
-pub(crate) struct Standing {
-    pub(crate) id: String,
-    pub(crate) until: Timestamp,
+pub struct Standing {
+    /// Its id in Alertmanager.
+    pub id: String,
+    /// Its end.
+    pub until: Timestamp,
     labels: Labels,
 }
 
 impl Standing {
-    pub(crate) fn alertname(&self) -> &str {
+    /// The name of its alert; empty if it names none.
+    pub fn alertname(&self) -> &str {
         self.labels.get("alertname").map_or("", String::as_str)
     }
 
     /// `odin: ZfsPoolSuspended tank`. The texts of its alert may be gone.
-    pub(crate) fn subject(&self) -> String {
+    pub fn subject(&self) -> String {
         const UNTELLING: [&str; 7] = [
             "alertname",
             "instance",
@@ -87,7 +92,7 @@ impl Standing {
 
 impl Listed {
     /// The label, the operator and the value of each matcher; `None` unless it is active.
-    pub(crate) fn active_matchers(&self) -> Option<impl Iterator<Item = (&str, &str, &str)>> {
+    pub fn active_matchers(&self) -> Option<impl Iterator<Item = (&str, &str, &str)>> {
         if self.status.state != "active" || self.matchers.is_empty() {
             return None;
         }

@@ -254,7 +254,7 @@ impl Report {
     }
 
     /// The senders whose webhooks are refused, by name.
-    pub(crate) fn refusals(&self) -> impl Iterator<Item = (&str, Refused)> {
+    pub fn refusals(&self) -> impl Iterator<Item = (&str, Refused)> {
         self.senders
             .iter()
             .filter_map(|sender| Some((sender.name.as_str(), sender.refused?)))
@@ -262,7 +262,7 @@ impl Report {
 
     /// The age of the last Watchdog alert. If the rules are expected from the default sender, only
     /// its own counts: that of another Prometheus, such as a cluster's, proves nothing about them.
-    pub(crate) fn watchdog_age_seconds(&self, default_has_rules: bool) -> Option<u64> {
+    pub fn watchdog_age_seconds(&self, default_has_rules: bool) -> Option<u64> {
         self.senders
             .iter()
             .filter(|sender| !default_has_rules || sender.name == DEFAULT_SENDER)

@@ -7,12 +7,12 @@ use crate::names::DEFAULT_SENDER;
 /// token is read sooner.
 const LASTING: u64 = 3 * 60;
 /// Seconds without a refusal, after which a sender has gone away.
-pub const CEASED: u64 = 3600;
+pub(crate) const CEASED: u64 = 3600;
 
 /// Whether these are more than a stray request. While nothing has arrived at all, the second one is
 /// enough.
 #[must_use]
-pub fn is_lasting(report: &Report, refused: &Refused) -> bool {
+pub(crate) fn is_lasting(report: &Report, refused: &Refused) -> bool {
     let lasted = refused
         .first_age_seconds
         .saturating_sub(refused.age_seconds);

@@ -1,7 +1,7 @@
 //! Tells a person and the log that webhooks are refused for their token.
 //!
 //! Anybody who reaches the router can cause a refusal, under any name. So a request only changes
-//! the record of [`crate::arrivals`]. A task looks at that record, and what it writes is limited by
+//! the record of [`crate::endpoint::arrivals`]. A task looks at that record, and what it writes is limited by
 //! time: all names that the router does not know share one limit.
 
 use std::collections::BTreeMap;
@@ -14,14 +14,14 @@ use tokio::task::JoinSet;
 use tracing::warn;
 
 use super::{DEFAULT_SENDER, WebhookEndpoint};
-use crate::arrivals::refused::{CEASED, end, is_lasting};
-use crate::arrivals::{Refused, Report};
+use crate::endpoint::arrivals::refused::{CEASED, end, is_lasting};
+use crate::endpoint::arrivals::{Refused, Report};
 use crate::installation::COMMANDS;
 use crate::shared::Shared;
 use crate::time::rfc3339;
 
 /// The name of the alert.
-pub const ALERT: &str = "WebhooksRefused";
+pub(crate) const ALERT: &str = "WebhooksRefused";
 /// The engine's source of the router's own alerts. They go to every target, and have no links to
 /// silence them.
 const SOURCE: &str = "alert router";
@@ -172,7 +172,7 @@ impl Alert {
 }
 
 /// Starts the task.
-pub fn start(endpoint: Arc<WebhookEndpoint>, tasks: &mut JoinSet<()>) {
+pub(crate) fn start(endpoint: Arc<WebhookEndpoint>, tasks: &mut JoinSet<()>) {
     tasks.spawn(async move {
         let (mut watch, shared) = (Watch::default(), &endpoint.shared);
         loop {

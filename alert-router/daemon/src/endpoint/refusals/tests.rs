@@ -4,7 +4,7 @@ use gjallarhorn_engine::Webhook;
 use tokio::time::Instant;
 
 use super::*;
-use crate::arrivals::Arrivals;
+use crate::endpoint::arrivals::Arrivals;
 
 /// A day in steps of 10 s. `requests` gives the senders of each second, and whether their token is
 /// right.

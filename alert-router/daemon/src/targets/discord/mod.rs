@@ -7,11 +7,11 @@
 
 mod graph;
 mod id;
-pub mod quotas;
-pub mod rate_limiter;
+mod quotas;
+mod rate_limiter;
 pub mod reactions;
 pub mod request;
-pub mod response;
+mod response;
 mod setup;
 pub mod transport;
 pub mod webhook_url;

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 /// Added to every wait, because Discord rounds the times that it announces.
-pub const MARGIN: Duration = Duration::from_millis(25);
+pub(crate) const MARGIN: Duration = Duration::from_millis(25);
 const MINUTE: Duration = Duration::from_secs(60);
 /// New messages that a channel accepts from webhooks per minute.
 const MOST_MESSAGES: usize = 30;
@@ -22,24 +22,24 @@ const MANY: usize = 10;
 
 /// The new messages of the last minute.
 #[derive(Debug, Default)]
-pub struct MessageQuota {
+pub(crate) struct MessageQuota {
     sent: VecDeque<Duration>,
 }
 
 impl MessageQuota {
     /// A new message is sent now.
-    pub fn sent(&mut self, now: Duration) {
+    pub(super) fn sent(&mut self, now: Duration) {
         remember(&mut self.sent, now, MOST_MESSAGES);
     }
 
     /// The last message never reached Discord.
-    pub fn take_back(&mut self) {
+    pub(crate) fn take_back(&mut self) {
         self.sent.pop_back();
     }
 
     /// When the next new message may be sent.
     #[must_use]
-    pub fn ready_at(&self, critical: bool) -> Duration {
+    pub(crate) fn ready_at(&self, critical: bool) -> Duration {
         let full = self.room_after(MOST_MESSAGES);
         let shared = self.room_after(SHARED);
         let spaced = self
@@ -55,7 +55,7 @@ impl MessageQuota {
 
     /// Whether few messages are left.
     #[must_use]
-    pub fn is_low(&self, now: Duration) -> bool {
+    pub(crate) fn is_low(&self, now: Duration) -> bool {
         self.sent
             .iter()
             .filter(|sent| now.saturating_sub(**sent) < MINUTE)
@@ -82,19 +82,19 @@ const MOST_INVALID: usize = 500;
 
 /// Stops all requests before Discord bans this IP address.
 #[derive(Debug, Default)]
-pub struct CircuitBreaker {
+pub(crate) struct CircuitBreaker {
     times: VecDeque<Duration>,
 }
 
 impl CircuitBreaker {
     /// A response counted as an invalid request.
-    pub fn invalid(&mut self, now: Duration) {
+    pub(super) fn invalid(&mut self, now: Duration) {
         remember(&mut self.times, now, MOST_INVALID);
     }
 
     /// No request may be sent before this time; zero while the circuit is closed.
     #[must_use]
-    pub fn closes_at(&self) -> Duration {
+    pub(crate) fn closes_at(&self) -> Duration {
         match self.times.front() {
             Some(first) if self.times.len() >= MOST_INVALID => *first + BAN_WINDOW,
             _ => Duration::ZERO,

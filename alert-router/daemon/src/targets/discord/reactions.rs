@@ -117,7 +117,7 @@ impl Webhook {
 
 impl Discord {
     /// Posts a test message, and waits a minute for a reaction to it.
-    pub(crate) async fn try_reaction(&self, credentials: &Credentials) -> Result<Option<Reaction>> {
+    pub async fn try_reaction(&self, credentials: &Credentials) -> Result<Option<Reaction>> {
         let (url, content) = (
             self.url(credentials)?,
             "🧪 React to this message with 👀 or 🔕".to_owned(),

@@ -40,7 +40,7 @@ impl Body {
     /// JSON and one text file as `multipart/form-data` (RFC 7578) with the parts `payload_json` and
     /// `files[0]`.
     #[must_use]
-    pub fn with_file(json: &[u8], name: &str, file: &[u8]) -> Self {
+    pub(crate) fn with_file(json: &[u8], name: &str, file: &[u8]) -> Self {
         Body::form(json, &File::text(name, file.to_vec()))
     }
 

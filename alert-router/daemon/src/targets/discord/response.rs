@@ -87,7 +87,7 @@ impl Response {
     /// Whether Discord counts this response towards the ban of our IP address (`shared` limits do
     /// not count).
     #[must_use]
-    pub fn counts_as_invalid(&self) -> bool {
+    pub(crate) fn counts_as_invalid(&self) -> bool {
         match self.status {
             401 | 403 => true,
             429 => self.scope.as_deref() != Some("shared"),
@@ -98,7 +98,7 @@ impl Response {
     /// Whether a 429 says which limit was exceeded. One that does not comes from a proxy and
     /// applies to the whole IP address.
     #[must_use]
-    pub fn names_its_limit(&self) -> bool {
+    pub(crate) fn names_its_limit(&self) -> bool {
         let named = self.bucket.is_some()
             || self.scope.is_some()
             || self.remaining.is_some()
@@ -139,7 +139,7 @@ fn seconds(value: f64) -> Option<Duration> {
 
 /// What the response means for a new message or (with `edit`) for an edited one.
 #[must_use]
-pub fn outcome(answer: &Result<Response, NoResponse>, edit: bool) -> Outcome {
+pub(super) fn outcome(answer: &Result<Response, NoResponse>, edit: bool) -> Outcome {
     match answer {
         Ok(response) => of_response(response, edit),
         Err(failure) if failure.permanent => Outcome::Gone {
@@ -202,7 +202,7 @@ fn gone(response: &Response) -> Outcome {
 
 /// `Discord 400 (50035: Invalid Form Body)`
 #[must_use]
-pub fn describe(response: &Response) -> String {
+pub(super) fn describe(response: &Response) -> String {
     match (response.code, &response.message) {
         (Some(code), Some(message)) => format!("Discord {} ({code}: {message})", response.status),
         (Some(code), None) => format!("Discord {} ({code})", response.status),
@@ -212,7 +212,7 @@ pub fn describe(response: &Response) -> String {
 
 /// The same with what to do about it. `file` contains the webhook URL.
 #[must_use]
-pub fn remedy(response: &Response, file: &SecretFile) -> String {
+pub(crate) fn remedy(response: &Response, file: &SecretFile) -> String {
     match (response.status, response.code) {
         (404, None | Some(10_015)) => {
             format!(

@@ -103,7 +103,7 @@ impl Webhook {
     }
 
     /// Whether a new message can be sent now, and there is no storm.
-    pub(crate) fn has_room_for_message(&self) -> bool {
+    pub fn has_room_for_message(&self) -> bool {
         let now = self.shared.clock.monotonic();
         !self.combines()
             && self
@@ -112,7 +112,7 @@ impl Webhook {
     }
 
     /// Sends the body of a new message, or of an edit of the message `edits`.
-    pub(crate) async fn request(&self, edits: Option<&str>, body: Body, buttons: bool) -> Delivery {
+    pub async fn request(&self, edits: Option<&str>, body: Body, buttons: bool) -> Delivery {
         let url = &match self.url() {
             Ok(url) => url,
             Err(reason) => return Outcome::Gone { reason }.into(),

@@ -98,12 +98,12 @@ impl WebhookUrl {
 
     /// The URL to look up the webhook itself.
     #[must_use]
-    pub fn lookup(&self) -> Secret {
+    pub(crate) fn lookup(&self) -> Secret {
         self.base.clone()
     }
 
     /// The URL to post a message in Slack's format to.
-    pub(crate) fn for_slack_format(&self) -> Secret {
+    pub fn for_slack_format(&self) -> Secret {
         self.with("/slack", &[])
     }
 

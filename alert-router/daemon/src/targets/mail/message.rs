@@ -14,7 +14,7 @@ use lettre::{Address, Message};
 
 /// A mail that is ready to be sent.
 #[derive(Clone, Debug)]
-pub struct Mail {
+pub(super) struct Mail {
     /// Sender and recipient for the SMTP commands.
     pub envelope: Envelope,
     /// Headers and body.

@@ -4,13 +4,13 @@
 //! what a failure means. There is never more than one recipient per transaction, because a server
 //! that refuses one must not keep the others waiting.
 
-pub mod message;
+mod message;
 mod recipients;
 mod setup;
-pub mod smtp;
-pub mod smtp_error;
+mod smtp;
+mod smtp_error;
 mod stream;
-pub mod transport;
+mod transport;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -29,7 +29,8 @@ use serde::Deserialize;
 use super::{BoxFuture, Section, TestMessage};
 use crate::secrets::Credentials;
 use crate::worker::Workers;
-use smtp::{Session, is_this_machine};
+use crate::names::is_this_machine;
+use smtp::Session;
 use transport::{Recipient, SmtpServer};
 
 /// The mail server and the recipients.
@@ -284,7 +285,7 @@ impl Mail {
     }
 
     /// Sends a mail that is no notification to the recipient `name`.
-    pub(crate) async fn send(
+    pub async fn send(
         &self,
         name: &str,
         content: &MailMessage,

@@ -19,14 +19,14 @@ use tokio::time::timeout;
 
 use super::smtp_error::{SmtpError, Step};
 use super::stream::{self, Encrypted};
-pub use crate::names::is_this_machine;
+use crate::names::is_this_machine;
 
 /// Why no mail is sent to a relay without TLS.
 pub(super) const NO_STARTTLS: &str = "the server offers no STARTTLS";
 
 /// How the connection is encrypted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Encryption {
+pub(crate) enum Encryption {
     /// STARTTLS. Without it no mail is sent.
     #[default]
     StartTls,
@@ -38,7 +38,7 @@ pub enum Encryption {
 
 /// The server and how to connect to it.
 #[derive(Clone, Debug)]
-pub struct SmtpSettings {
+pub(crate) struct SmtpSettings {
     /// The server's host name, which its certificate must contain.
     pub host: String,
     /// Its port.
@@ -57,7 +57,7 @@ pub struct SmtpSettings {
 
 /// One session. It remembers its step, so that a timeout can say what was under way.
 #[derive(Debug)]
-pub struct Session<'a> {
+pub(crate) struct Session<'a> {
     settings: &'a SmtpSettings,
     step: Step,
     /// Whether the server has accepted a connection without TLS, and has not greeted yet.
@@ -70,7 +70,7 @@ type Latest<'a> = dyn Fn() -> Cow<'a, [u8]> + Sync + 'a;
 impl<'a> Session<'a> {
     /// A session that is not connected yet.
     #[must_use]
-    pub fn new(settings: &'a SmtpSettings) -> Self {
+    pub(super) fn new(settings: &'a SmtpSettings) -> Self {
         Session {
             settings,
             step: Step::Greeting,
@@ -82,7 +82,7 @@ impl<'a> Session<'a> {
     ///
     /// # Errors
     /// [`SmtpError`].
-    pub async fn deliver(self, envelope: &Envelope, mail: &[u8]) -> Result<String, SmtpError> {
+    pub(super) async fn deliver(self, envelope: &Envelope, mail: &[u8]) -> Result<String, SmtpError> {
         self.deliver_latest(envelope, &|| Cow::Borrowed(mail)).await
     }
 
@@ -99,7 +99,7 @@ impl<'a> Session<'a> {
     ///
     /// # Errors
     /// [`SmtpError`].
-    pub async fn check(self) -> Result<String, SmtpError> {
+    pub(super) async fn check(self) -> Result<String, SmtpError> {
         self.run_in_time(None).await
     }
 

@@ -8,7 +8,7 @@ use lettre::transport::smtp::Error;
 
 /// The step of the SMTP session that failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub(crate) enum Step {
     /// Connecting, the greeting, EHLO.
     Greeting,
     /// STARTTLS or the TLS handshake.
@@ -38,7 +38,7 @@ impl Step {
 
 /// What caused the error, which decides what to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub(crate) enum Cause {
     /// The server will never accept this mail (5xx).
     Message,
     /// The server accepts no mail of ours for this recipient, because of the account, the password,
@@ -53,7 +53,7 @@ pub enum Cause {
 /// Why a mail was not delivered. The text contains no secret.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}: {text}", step.word())]
-pub struct SmtpError {
+pub(crate) struct SmtpError {
     /// The step that failed.
     pub step: Step,
     /// What caused it.
@@ -67,7 +67,7 @@ pub struct SmtpError {
 impl SmtpError {
     /// From lettre's error.
     #[must_use]
-    pub fn new(step: Step, error: &Error) -> Self {
+    pub(super) fn new(step: Step, error: &Error) -> Self {
         let code = error
             .status()
             .and_then(|code| code.to_string().parse().ok());
@@ -92,7 +92,7 @@ impl SmtpError {
 
     /// The connection or its encryption could not be set up.
     #[must_use]
-    pub fn connection(step: Step, error: &dyn std::error::Error) -> Self {
+    pub(super) fn connection(step: Step, error: &dyn std::error::Error) -> Self {
         SmtpError {
             step,
             cause: Cause::Temporary,
@@ -103,7 +103,7 @@ impl SmtpError {
 
     /// The timeout passed.
     #[must_use]
-    pub fn timeout(step: Step, seconds: u64) -> Self {
+    pub(super) fn timeout(step: Step, seconds: u64) -> Self {
         let text = format!("no answer within {seconds} s");
         SmtpError {
             step,
@@ -115,7 +115,7 @@ impl SmtpError {
 
     /// Our own settings do not allow the mail to be sent.
     #[must_use]
-    pub fn settings(step: Step, text: impl Into<String>) -> Self {
+    pub(super) fn settings(step: Step, text: impl Into<String>) -> Self {
         SmtpError {
             step,
             cause: Cause::Target,

@@ -18,7 +18,7 @@ use crate::worker::{Delivery, Graph, Transport};
 /// The mail server with the password as it is now, so that a new password is used for the next
 /// mail.
 #[derive(Clone, Debug)]
-pub struct SmtpServer {
+pub(crate) struct SmtpServer {
     settings: SmtpSettings,
     login: Option<(String, SecretFile)>,
     secrets: Arc<Secrets>,
@@ -27,7 +27,7 @@ pub struct SmtpServer {
 impl SmtpServer {
     /// The server of the configuration.
     #[must_use]
-    pub fn new(server: &MailServer, credentials: &Credentials) -> Self {
+    pub(super) fn new(server: &MailServer, credentials: &Credentials) -> Self {
         let encryption = match server.tls {
             Tls::Starttls => Encryption::StartTls,
             Tls::Tls => Encryption::Tls,
@@ -54,7 +54,7 @@ impl SmtpServer {
     ///
     /// # Errors
     /// A sentence, if the password was never read.
-    pub fn settings(&self) -> Result<SmtpSettings, String> {
+    pub(super) fn settings(&self) -> Result<SmtpSettings, String> {
         let Some((user, file)) = &self.login else {
             return Ok(self.settings.clone());
         };
@@ -71,7 +71,7 @@ impl SmtpServer {
 
 /// The transport of one recipient.
 #[derive(Debug)]
-pub struct Recipient {
+pub(crate) struct Recipient {
     /// The mail server.
     pub server: SmtpServer,
     /// The sender.

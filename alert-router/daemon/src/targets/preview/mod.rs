@@ -1,10 +1,9 @@
 //! The router's own page as a notification target: what a phone, Discord and a mail reader would
 //! show.
 //!
-//! [`messages`] keeps the latest messages, [`page`] shows them.
+//! [`messages`] keeps the latest messages, and the crate of the pages shows them.
 
-mod markdown;
-pub mod page;
+pub mod messages;
 
 use std::sync::Arc;
 
@@ -16,11 +15,9 @@ use serde::Deserialize;
 use super::Section;
 use super::setup::{Kind, Setup};
 use crate::journal::rows::kind_words;
-use crate::previews::Message;
 use crate::shared::Shared;
+use crate::targets::preview::messages::Message;
 use crate::worker::{Delivery, Transport, Workers};
-
-pub use crate::previews as messages;
 
 /// The name of the target.
 pub const NAME: &str = crate::names::PREVIEW;

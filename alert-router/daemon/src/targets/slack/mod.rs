@@ -20,7 +20,7 @@ use super::{TestMessage, chat};
 use crate::secrets::Credentials;
 use crate::worker::Workers;
 pub use config::Slack;
-pub use mention::{Mention, Mentions};
+pub use mention::Mention;
 use transport::Channel;
 
 impl Named for Slack {

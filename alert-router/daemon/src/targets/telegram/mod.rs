@@ -17,7 +17,7 @@ use super::section::Named;
 use super::{TestMessage, chat};
 use crate::secrets::Credentials;
 use crate::worker::Workers;
-pub use config::{ChatId, Telegram};
+pub use config::Telegram;
 use transport::Bot;
 
 impl Named for Telegram {

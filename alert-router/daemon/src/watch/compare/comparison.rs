@@ -52,7 +52,7 @@ pub(super) struct Sender {
 
 /// Differences, and since when they exist.
 #[derive(Debug, Default)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     senders: HashMap<String, Lasting>,
 }
 
@@ -68,7 +68,7 @@ struct Lasting {
 
 /// What has to be done.
 #[derive(Debug, Default)]
-pub struct Differences {
+pub(crate) struct Differences {
     /// Alerts that Alertmanager no longer has.
     pub gone: Vec<AlertKey>,
     /// Groups that are sent no longer, or again.

@@ -16,10 +16,10 @@ use tokio::time::Instant;
 use tracing::{info, warn};
 
 use comparison::Sender;
-pub use comparison::{Comparison, Differences};
+pub(crate) use comparison::{Comparison, Differences};
 
 use crate::api::alertmanager::{Alert, Alertmanagers};
-pub use crate::api::alertmanager::{Answer, Group, Silence};
+use crate::api::alertmanager::Answer;
 use crate::endpoint::{DEFAULT_SENDER, WebhookEndpoint};
 
 /// Between two comparisons.
@@ -28,7 +28,7 @@ const INTERVAL: Duration = Duration::from_secs(60);
 const WATCHDOG_LATE: Duration = Duration::from_secs(3 * 60);
 
 /// Starts the comparisons.
-pub fn start(
+pub(crate) fn start(
     alertmanagers: Alertmanagers,
     endpoint: Arc<WebhookEndpoint>,
     tasks: &mut JoinSet<()>,

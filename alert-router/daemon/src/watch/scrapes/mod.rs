@@ -25,7 +25,7 @@ const INTERVAL: Duration = Duration::from_secs(30);
 
 /// Tells the engine whether Prometheus is asked, before the first webhook can arrive, and starts
 /// the questions.
-pub(super) async fn start(
+pub(crate) async fn start(
     prometheus: Option<Api>,
     shared: Arc<Shared>,
     events: EventSender,

@@ -5,6 +5,8 @@
 //! `Watchdog`, which must go where they went.
 
 use anyhow::{Context, Result};
+use gjallarhorn_daemon::catalogue::LABEL;
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
 use yaml_serde::Value;
 
@@ -12,8 +14,6 @@ use super::cluster::Other;
 use super::daemon::Daemon;
 use super::router_down::{self, Direct};
 use super::{File, Reader, Record, first_files, network, pair_secrets, test_alert};
-use crate::alerts::LABEL;
-use crate::terminal::print;
 
 const RECEIVER: &str = "gjallarhorn";
 /// As in `deploy/alertmanager/alertmanager.yml`.

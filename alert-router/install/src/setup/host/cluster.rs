@@ -1,9 +1,9 @@
 //! The second machine of a pair.
 
+use gjallarhorn_daemon::config::{Config, PartnerRole};
+use gjallarhorn_daemon::names::{host_of, short};
+
 use super::network;
-use crate::config::PartnerRole;
-use crate::config::file::Config;
-use crate::names::{host_of, short};
 
 /// The other machine. Its servers are expected at their usual ports.
 #[derive(Clone, Debug)]

@@ -7,6 +7,10 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, bail};
+use gjallarhorn_daemon::api::prometheus_pages::Page;
+use gjallarhorn_daemon::api::{Api, WrongStatus, within};
+use gjallarhorn_daemon::config::{Access, Config};
+use gjallarhorn_daemon::names::local_address;
 use gjallarhorn_service::runtime::block_on;
 use gjallarhorn_setup::yaml;
 use nix::sys::signal::{Signal, kill};
@@ -17,12 +21,7 @@ use yaml_serde::Value;
 
 use super::program::{PROMETHEUS, Program};
 use super::{File, Reader, first_files, network, pair_access};
-use crate::api::prometheus_pages::Page;
-use crate::api::{Api, WrongStatus, within};
-use crate::config::Access;
-use crate::config::file::Config;
-use crate::names::local_address;
-use crate::verbs::system::{CommandLine, Unit, until};
+use crate::stack::system::{CommandLine, Unit, until};
 
 /// What to read if this machine is not as `setup` needs it.
 pub(super) const BY_HAND: &str = "Run `setup` without hosts, and see \"By hand\" in docs/install.md (/usr/share/doc/gjallarhorn-router)";

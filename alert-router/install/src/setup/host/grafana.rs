@@ -3,13 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_service::bounded;
 use gjallarhorn_setup::disk;
 use gjallarhorn_setup::yaml::{self, items, quoted};
 
 use super::daemon::Daemon;
 use super::{File, Kind, Reader, network};
-use crate::terminal::print;
 
 /// Not below Grafana's own folder of dashboards, which another provider may read.
 pub(super) const DASHBOARDS: &str = "/var/lib/gjallarhorn-dashboards";

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::net::Ipv6Addr;
 
 use anyhow::{Context, Result, bail, ensure};
+use gjallarhorn_daemon::api::prometheus_pages::ActiveTargets;
+use gjallarhorn_daemon::names::{is_host, is_ip, is_this_machine, port_of, short};
+use gjallarhorn_daemon::terminal::print;
 
 use super::daemon::Daemon;
 use super::network;
-use crate::api::prometheus_pages::ActiveTargets;
-use crate::names::{is_host, is_ip, is_this_machine, port_of, short};
-use crate::terminal::print;
-use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
-use crate::verbs::system::hostname;
+use crate::stack::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
+use crate::stack::system::hostname;
 
 const PORT: u16 = 19134;
 const NODE_EXPORTER_PORT: u16 = 9100;

@@ -8,6 +8,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
+use gjallarhorn_daemon::config::Config;
 use gjallarhorn_setup::disk;
 
 use super::cluster::Other;
@@ -17,7 +18,6 @@ use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{
     File, Kind, Reader, Record, alertmanager, network, pair_access, pair_secrets, ports, prometheus,
 };
-use crate::config::file::Config;
 
 /// By this line a later run knows the servers that `setup` has installed.
 const MARK: &str = "# `gjallarhorn-router setup` has installed this server.";

@@ -4,6 +4,8 @@
 use std::path::Path;
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::names::{is_ip, port_of, without_port};
 use gjallarhorn_setup::disk;
 
 use super::daemon::Daemon;
@@ -13,11 +15,9 @@ use super::router_down::Direct;
 use super::targets::Targets;
 use super::{File, Reader, Record, network, record_file};
 use crate::alerts::FOLDER;
-use crate::config::file::Config;
-use crate::names::{is_ip, port_of, without_port};
-use crate::verbs::cli::SetupOptions;
-use crate::verbs::receiver;
-use crate::verbs::system::hostname;
+use crate::flags::SetupOptions;
+use crate::stack::receiver;
+use crate::stack::system::hostname;
 
 /// The note with the `external_url` that `setup` has chosen. It is empty if a person has.
 const OWN_URL: &str = "external_url";
@@ -99,7 +99,10 @@ pub(super) fn own_host(
 }
 
 /// What another run would correct, in sentences for `check`.
-pub(in crate::verbs) fn outdated(config_file: &Path, config: &Config) -> Result<Vec<String>> {
+pub(crate) fn outdated(
+    config_file: &Path,
+    config: &Config,
+) -> Result<Vec<String>> {
     let record = Record::load(&record_file(config_file))?;
     let mut sentences = Vec::new();
     if let Some(url) = &config.external_url

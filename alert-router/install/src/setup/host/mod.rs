@@ -10,6 +10,9 @@
 //! 4. [`test_alert`] proves the way to the phone, and [`report`] the way from the hosts.
 //!
 //! [`run`] does the last three in turn.
+//!
+//! `listen`, `pair_secrets` and `boot` say where the servers listen, and start them after a reboot.
+//! `machine` handles a new machine or address, and `router_down` tells when the router is down.
 
 mod alertmanager;
 mod boot;
@@ -35,27 +38,27 @@ mod router_down;
 mod run;
 mod targets;
 mod test_alert;
-mod undo;
+pub(crate) mod undo;
 
 use std::fs::{self, OpenOptions};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::terminal::{ask_yes, print};
 use gjallarhorn_setup::plan::Kind;
 use gjallarhorn_setup::show;
 
 use super::files::{File, Reader};
 use super::service;
 use crate::alerts;
-use crate::config::file::Config;
-use crate::serve::reload::DEFAULT_FILE;
-use crate::terminal::{ask_yes, print};
-use crate::verbs::check::for_setup::warn_of_services;
-use crate::verbs::cli::{Options, SetupOptions};
-use crate::verbs::system::Unit;
+use crate::check::for_setup::warn_of_services;
+use crate::flags::{Options, SetupOptions};
+use crate::stack::system::Unit;
 use daemon::{BY_HAND, Daemon};
 use hosts::Host;
-pub(in crate::verbs) use machine::outdated;
+pub(crate) use machine::outdated;
 use packages::Missing;
 use program::{ALERTMANAGER, PROMETHEUS};
 use reload::Services;
@@ -72,7 +75,7 @@ fn record_file(config_file: &Path) -> PathBuf {
 }
 
 /// Whether there is such a setup for the router with this file.
-pub(in crate::verbs) fn is_set_up(config_file: &Path) -> bool {
+pub(crate) fn is_set_up(config_file: &Path) -> bool {
     record_file(config_file).exists()
 }
 

@@ -4,11 +4,10 @@ use std::net::{IpAddr, TcpStream, UdpSocket};
 use std::time::Duration;
 
 use anyhow::Result;
+use gjallarhorn_daemon::api::{plain_page, within};
+pub(super) use gjallarhorn_daemon::names::address;
+use gjallarhorn_daemon::names::{bare, port_of, without_port};
 use gjallarhorn_service::runtime::block_on;
-
-use crate::api::{plain_page, within};
-pub(super) use crate::names::address;
-use crate::names::{bare, port_of, without_port};
 
 /// The text of a page at `HOST:PORT` without TLS or a password, within so many seconds.
 pub(super) fn get_plain(address: &str, path: &str, seconds: u64) -> Result<String> {

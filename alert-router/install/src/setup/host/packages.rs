@@ -3,18 +3,18 @@
 use std::path::Path;
 
 use anyhow::{Result, bail};
+use gjallarhorn_daemon::api::alertmanager::{About, STATUS};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::terminal::{ask_yes, print};
 use gjallarhorn_service::runtime::block_on;
 
 use super::daemon::{BY_HAND, Daemon};
 use super::program::{ALERTMANAGER, PROMETHEUS, Program};
 use super::{first_files, listen, network, ports};
-use crate::api::alertmanager::{About, STATUS};
-use crate::config::file::Config;
-use crate::terminal::{ask_yes, print};
-use crate::verbs::cli::SetupOptions;
-use crate::verbs::prometheus_version::{too_old, too_old_alertmanager, too_old_server};
-use crate::verbs::setup::service;
-use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl, until};
+use crate::flags::SetupOptions;
+use crate::setup::service;
+use crate::stack::prometheus_version::{too_old, too_old_alertmanager, too_old_server};
+use crate::stack::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl, until};
 
 pub(super) const NODE_EXPORTER: &str = "prometheus-node-exporter";
 

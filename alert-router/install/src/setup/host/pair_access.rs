@@ -1,7 +1,6 @@
 //! How the router logs in to the Alertmanagers of a pair.
 
-use crate::config::file::Config;
-use crate::config::{Access, BasicAuth};
+use gjallarhorn_daemon::config::{Access, BasicAuth, Config};
 
 /// The user of Alertmanager's API. Its password is the token.
 pub(super) const USER: &str = "gjallarhorn-pair";

@@ -4,12 +4,12 @@ use std::io::ErrorKind;
 use std::net::TcpListener;
 
 use anyhow::{Result, bail};
+use gjallarhorn_daemon::terminal::print;
 
 use super::daemon::BY_HAND;
 use super::network;
 use super::program::{PROMETHEUS, Program};
-use crate::terminal::print;
-use crate::verbs::system::{run, systemctl};
+use crate::stack::system::{run, systemctl};
 
 /// Where a new Prometheus listens if its own port is in use.
 pub(super) const SPARE: u16 = 19090;

@@ -1,6 +1,6 @@
 //! What is known of Prometheus and Alertmanager before they are found.
 
-use crate::verbs::system::{ALERTMANAGER_UNITS, PROMETHEUS_UNITS};
+use crate::stack::system::{ALERTMANAGER_UNITS, PROMETHEUS_UNITS};
 
 /// What differs between the two.
 #[derive(Debug)]

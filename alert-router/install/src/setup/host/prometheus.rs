@@ -4,6 +4,7 @@
 use std::path::Path;
 
 use anyhow::{Result, bail, ensure};
+use gjallarhorn_daemon::api::prometheus_pages::{ActiveTargets, Alertmanagers, Page, Rules};
 use gjallarhorn_setup::yaml::{Action, Edit, items, quoted, texts};
 use yaml_serde::Value;
 
@@ -11,8 +12,7 @@ use super::daemon::Daemon;
 use super::targets::{ALERTMANAGERS, List, Targets};
 use super::{File, Kind, Reader, network, pair_access, pair_secrets};
 use crate::alerts::{self, FOLDER};
-use crate::api::prometheus_pages::{ActiveTargets, Alertmanagers, Page, Rules};
-use crate::verbs::system::until;
+use crate::stack::system::until;
 
 /// The rules of the exporter's package, which have no settings.
 const PACKAGED: &str = "/usr/share/gjallarhorn-exporter/rules";

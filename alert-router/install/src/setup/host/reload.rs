@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::source::DEFAULT_FILE;
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_setup::apply::{self, Failed};
 
 use super::daemon::Daemon;
 use super::program::{ALERTMANAGER, PROMETHEUS, Program};
 use super::{File, Reader};
-use crate::serve::reload::DEFAULT_FILE;
-use crate::terminal::print;
-use crate::verbs::setup::{files, service};
-use crate::verbs::system::{self, Unit, systemctl};
+use crate::setup::{files, service};
+use crate::stack::system::{self, Unit, systemctl};
 
 /// The services that read the files.
 #[derive(Clone, Copy, Debug)]

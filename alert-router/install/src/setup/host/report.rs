@@ -1,6 +1,12 @@
 //! The end of a run: whether the hosts are scraped, and what to do next.
 
 use anyhow::{Result, bail};
+use gjallarhorn_daemon::api::prometheus_pages::{ActiveTargets, Target};
+use gjallarhorn_daemon::clock::machine_time;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::names::{is_ip, short};
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_daemon::time::formatted;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
@@ -8,13 +14,7 @@ use super::hosts::Host;
 use super::network;
 use super::targets::Targets;
 use crate::alerts::SETTINGS;
-use crate::api::prometheus_pages::{ActiveTargets, Target};
-use crate::clock::machine_time;
-use crate::config::file::Config;
-use crate::names::{is_ip, short};
-use crate::terminal::print;
-use crate::time::formatted;
-use crate::verbs::system::{hostname, until};
+use crate::stack::system::{hostname, until};
 
 /// How many seconds the first scrape may take: the longest interval, and some more.
 const FIRST_SCRAPE: u64 = 140;

@@ -3,6 +3,9 @@
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use gjallarhorn_daemon::config::{Access, Config, Sender};
+use gjallarhorn_daemon::names::{DEFAULT_SENDER, port_of};
+use gjallarhorn_daemon::targets::setup::Setup;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::secret::{Secret, environment};
 
@@ -10,12 +13,8 @@ use super::cluster::Other;
 use super::daemon::Daemon;
 use super::program::ALERTMANAGER;
 use super::{File, Record, alertmanager, machine, network, pair_access};
-use crate::config::file::Config;
-use crate::config::{Access, Sender};
-use crate::names::{DEFAULT_SENDER, port_of};
-use crate::targets::setup::Setup;
-use crate::verbs::cli::{Options, SetupOptions};
-use crate::verbs::setup::{files, first_target, offers, partner, questions};
+use crate::flags::{Options, SetupOptions};
+use crate::setup::{files, first_target, offers, partner, questions};
 
 /// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or
 /// two minutes.

@@ -6,17 +6,16 @@
 use std::path::Path;
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::{self, Config};
+use gjallarhorn_daemon::targets::discord::webhook_url::WebhookUrl;
+use gjallarhorn_daemon::targets::mail::{Mail, Tls};
+use gjallarhorn_daemon::targets::setup::Setup;
 use gjallarhorn_engine::{Labels, Zone};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_setup::yaml::quoted;
 
 use super::daemon::Daemon;
 use super::{File, Reader};
-use crate::config;
-use crate::config::file::Config;
-use crate::targets::discord::webhook_url::WebhookUrl;
-use crate::targets::mail::{Mail, Tls};
-use crate::targets::setup::Setup;
 
 /// Not `gjallarhorn…`, by which the router and `check` know the receivers that lead to the router.
 pub(super) const RECEIVER: &str = "without-router";

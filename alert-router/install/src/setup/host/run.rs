@@ -5,6 +5,9 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::targets::setup::Setup;
+use gjallarhorn_daemon::terminal::{ask_yes, print};
 use gjallarhorn_service::http::WebConfig;
 use gjallarhorn_service::secret::Secret;
 use gjallarhorn_setup::{apply, plan, show};
@@ -17,18 +20,14 @@ use super::reload::Services;
 use super::router_down::Direct;
 use super::targets::Targets;
 use super::test_alert::{self, Test};
-use super::{File, Reader};
-use super::{QUESTION, Record, record_file};
 use super::{
-    alertmanager, boot, grafana, listen, pair_access, pair_secrets, prometheus, report, router,
+    File, QUESTION, Reader, Record, alertmanager, boot, grafana, listen, pair_access, pair_secrets,
+    prometheus, record_file, report, router,
 };
-use crate::config::file::Config;
-use crate::targets::setup::Setup;
-use crate::terminal::{ask_yes, print};
-use crate::verbs::check::for_setup::{mistakes_of_prometheus, warn_of_services};
-use crate::verbs::cli::{Options, SetupOptions};
-use crate::verbs::setup::{files, questions, service};
-use crate::verbs::system::{self, Unit};
+use crate::check::for_setup::{mistakes_of_prometheus, warn_of_services};
+use crate::flags::{Options, SetupOptions};
+use crate::setup::{files, questions, service};
+use crate::stack::system::{self, Unit};
 
 const REMOVED: &str = "\
 Its open alerts end as \"removed\" within ten minutes. If one stays, this lists and closes it: sudo gjallarhorn-router close

@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use gjallarhorn_service::bounded::without_mark;
+use gjallarhorn_daemon::names::without_port;
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_setup::disk;
 use gjallarhorn_setup::yaml::{self, quoted};
 use serde::Deserialize;
@@ -15,10 +17,8 @@ use super::daemon::Daemon;
 use super::hosts::{self, Host};
 use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{File, Kind, Reader, network};
-use crate::names::without_port;
-use crate::terminal::print;
-use crate::verbs::pods::{PODS, Pod};
-use crate::verbs::system::hostname;
+use crate::stack::pods::{PODS, Pod};
+use crate::stack::system::hostname;
 
 const HEADER: &str = "# Targets of Prometheus. `gjallarhorn-router setup` writes this file again, and keeps the labels that you add.\n";
 /// The rules find these jobs by their names.
@@ -447,7 +447,7 @@ fn name_in(text: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::verbs::pods::{BACKUP, QUORUM};
+    use crate::stack::pods::{BACKUP, QUORUM};
 
     fn empty() -> Targets {
         let list = || List {

@@ -6,6 +6,12 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_daemon::api::alertmanager::{Routed, named};
+use gjallarhorn_daemon::api::prometheus_pages::{Alert, Alerts};
+use gjallarhorn_daemon::catalogue::LABEL;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::ledger::history::{Episode, attempts_of, episodes};
+use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_engine::Labels;
 use gjallarhorn_service::Timestamp;
 use gjallarhorn_setup::disk;
@@ -14,13 +20,8 @@ use gjallarhorn_setup::yaml::quoted;
 use super::cluster::Other;
 use super::daemon::Daemon;
 use super::{File, Kind, Reader};
-use crate::alerts::{FOLDER, LABEL};
-use crate::api::alertmanager::{Routed, named};
-use crate::api::prometheus_pages::{Alert, Alerts};
-use crate::config::file::Config;
-use crate::ledger::history::{Episode, attempts_of, episodes};
-use crate::terminal::print;
-use crate::verbs::system::{hostname, until};
+use crate::alerts::FOLDER;
+use crate::stack::system::{hostname, until};
 
 /// The name of the alert.
 pub(super) const NAME: &str = "GjallarhornTest";

@@ -6,17 +6,16 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::terminal::{ask_yes, print};
 use gjallarhorn_service::bounded;
-use gjallarhorn_setup::disk;
-use gjallarhorn_setup::show;
+use gjallarhorn_setup::{disk, show};
 
 use super::grafana::DASHBOARDS;
 use super::reload::Services;
 use super::{File, Kind, QUESTION, Reader, Record, record_file, test_alert};
 use crate::alerts::FOLDER;
-use crate::config::file::Config;
-use crate::terminal::{ask_yes, print};
-use crate::verbs::cli::SetupOptions;
+use crate::flags::SetupOptions;
 
 pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> Result<()> {
     let record_file = record_file(config_file);

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use gjallarhorn_daemon::names::without_port;
 use gjallarhorn_engine::{FiringGroup, Labels, Severity};
 use serde_json::{Value, json};
 
@@ -12,7 +13,6 @@ use super::super::tiles::{Series, details, queries, tiles};
 use super::super::view::render;
 use super::super::words::name;
 use super::{add_figures, alert, page_of, recorded, tile_in, view};
-use crate::names::without_port;
 
 fn read(path: &Path) -> Value {
     let text = gjallarhorn_service::bounded::read(path, 1 << 20).unwrap();

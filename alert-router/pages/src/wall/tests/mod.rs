@@ -3,6 +3,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
+use gjallarhorn_daemon::time::formatted;
 use gjallarhorn_engine::{FiringGroup, GroupId, Labels, Severity, Timestamp};
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::{ProptestConfig, any, prop_assert, proptest};
@@ -15,7 +16,6 @@ use super::prometheus::Prometheus;
 use super::tiles::{Series, State, Tile, details, queries, tiles};
 use super::view::{View, render};
 use super::{POLICY, Page};
-use crate::time::formatted;
 
 mod every_alert;
 mod proof;
@@ -694,8 +694,8 @@ async fn server(healthy: usize) -> (String, Arc<AtomicUsize>) {
 async fn numbers_are_shared_and_unknown_after_a_failure() {
     let (url, asked) = server(queries().len()).await;
     let prometheus = Prometheus::new(
-        crate::api::prometheus::connect(
-            &crate::config::Config {
+        gjallarhorn_daemon::api::prometheus::connect(
+            &gjallarhorn_daemon::config::Config {
                 prometheus: Some(url),
                 ..Default::default()
             },

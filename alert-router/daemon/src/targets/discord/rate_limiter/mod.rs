@@ -17,9 +17,9 @@ use super::quotas::{CircuitBreaker, MARGIN, MessageQuota, remember};
 use super::response::Response;
 
 /// The shortest wait after a 429 that names no limit (Cloudflare sends those, with an HTML body).
-pub const FLOOR: Duration = Duration::from_secs(5);
+pub(crate) const FLOOR: Duration = Duration::from_secs(5);
 /// The longest wait that is accepted from a response.
-pub const CEILING: Duration = Duration::from_secs(24 * 3600);
+pub(crate) const CEILING: Duration = Duration::from_secs(24 * 3600);
 
 const WEBHOOK_WINDOW: Duration = Duration::from_secs(2);
 const WEBHOOK_BURST: usize = 5;
@@ -55,7 +55,7 @@ impl Route {
 
     /// The route of a [`Route::word`].
     #[must_use]
-    pub fn from_word(word: &str) -> Option<Self> {
+    pub(crate) fn from_word(word: &str) -> Option<Self> {
         [Route::Create, Route::Edit, Route::OldEdit, Route::Lookup]
             .into_iter()
             .find(|route| route.word() == word)
@@ -113,7 +113,7 @@ impl RateLimiter {
     /// When a message may be sent: as [`RateLimiter::ready_at`], and a new one within the
     /// [`MessageQuota`].
     #[must_use]
-    pub fn message_at(&self, webhook: &str, route: Route, critical: bool) -> Duration {
+    pub(crate) fn message_at(&self, webhook: &str, route: Route, critical: bool) -> Duration {
         let quota = self.quotas.get(webhook).filter(|_| route == Route::Create);
         let share = quota.map_or(Duration::ZERO, |quota| quota.ready_at(critical));
         self.ready_at(webhook, route).max(share)
@@ -121,7 +121,7 @@ impl RateLimiter {
 
     /// Whether only few new messages may still be sent in this minute.
     #[must_use]
-    pub fn is_low(&self, now: Duration, webhook: &str) -> bool {
+    pub(crate) fn is_low(&self, now: Duration, webhook: &str) -> bool {
         self.quotas
             .get(webhook)
             .is_some_and(|quota| quota.is_low(now))
@@ -129,7 +129,7 @@ impl RateLimiter {
 
     /// The earliest time at which a request exceeds no known limit.
     #[must_use]
-    pub fn ready_at(&self, webhook: &str, route: Route) -> Duration {
+    pub(crate) fn ready_at(&self, webhook: &str, route: Route) -> Duration {
         let bucket = self
             .buckets
             .get(&self.key(webhook, route))
@@ -176,7 +176,7 @@ impl RateLimiter {
     }
 
     /// The last request of this route never reached Discord, so it does not count.
-    pub fn take_back(&mut self, webhook: &str, route: Route) {
+    pub(crate) fn take_back(&mut self, webhook: &str, route: Route) {
         self.recent.get_mut(webhook).and_then(VecDeque::pop_back);
         match route {
             Route::Create => self
@@ -198,7 +198,13 @@ impl RateLimiter {
     }
 
     /// Learns from the response to the last request of this route.
-    pub fn learn(&mut self, now: Duration, webhook: &str, route: Route, response: &Response) {
+    pub(crate) fn learn(
+        &mut self,
+        now: Duration,
+        webhook: &str,
+        route: Route,
+        response: &Response,
+    ) {
         // Discord counts the 5 requests in 2 s when they arrive, which is later than they were
         // sent.
         if route != Route::Lookup
@@ -306,5 +312,4 @@ fn window_opens(times: Option<&VecDeque<Duration>>, burst: usize, width: Duratio
 }
 
 #[cfg(test)]
-#[path = "rate_limiter_tests.rs"]
 mod tests;

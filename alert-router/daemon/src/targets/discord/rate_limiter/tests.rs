@@ -1,6 +1,6 @@
 use proptest::prelude::*;
 
-use super::*;
+use crate::targets::discord::*;
 
 const HOOK: &str = "1";
 

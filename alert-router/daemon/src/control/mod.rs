@@ -1,0 +1,15 @@
+//! What commands ask the running router: the paths, and the bodies that both sides know.
+//!
+//! `overview` is the answer to `status`, and `running` says which configuration is in force. The
+//! crate of the pages serves all routes but that last one.
+
+pub mod overview;
+pub mod running;
+
+/// Where a command begins and ends the maintenance of a host.
+pub const MAINTENANCE_PATH: &str = "/v1/maintenance";
+/// Where a command closes unknown alerts. `?what=odin+tank` selects them, and `&all=1` allows it to
+/// select several.
+pub const CLOSE_PATH: &str = "/v1/close";
+/// Where a command gets a code for a login.
+pub const CODE_PATH: &str = "/v1/login";

@@ -1,0 +1,85 @@
+//! The body of `GET /v1/status`. The pages make it, and `status` and `check` read it.
+
+use serde::{Deserialize, Serialize};
+
+/// The path.
+pub const PATH: &str = "/v1/status";
+
+/// The body. `docs/router.md` describes its fields.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Overview {
+    /// The verdict over all.
+    pub state: State,
+    /// That of the router.
+    pub version: String,
+    /// The exporters that Prometheus scrapes.
+    pub hosts: Vec<Host>,
+    /// The groups of alerts that are open.
+    pub open: Vec<Open>,
+    /// One line for each thing that is muted. The running router may be of an earlier release.
+    #[serde(default)]
+    pub muted: Vec<String>,
+    /// One line for each alert that Alertmanager has, and has not sent yet.
+    #[serde(default)]
+    pub arriving: Vec<String>,
+    /// `None` if no Watchdog alert has arrived since the start.
+    pub watchdog_age_seconds: Option<u64>,
+    /// What is wrong with the router, or what it cannot see, as sentences.
+    pub problems: Vec<String>,
+}
+
+impl Overview {
+    /// Adds a problem. With one, the state is not healthy.
+    pub fn add_problem(&mut self, problem: String) {
+        self.problems.push(problem);
+        if matches!(self.state, State::Healthy) {
+            self.state = State::Unknown;
+        }
+    }
+}
+
+/// The verdict over all hosts and alerts.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum State {
+    /// Everything is seen, and nothing is wrong.
+    Healthy,
+    /// A fault is seen.
+    Faulty,
+    /// No fault is seen, but not everything is known.
+    Unknown,
+}
+
+/// One exporter.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Host {
+    /// Its label `instance`.
+    pub name: String,
+    /// Its label `job`.
+    pub job: String,
+    /// Whether its last scrape has worked.
+    pub up: bool,
+    /// `None` while it does not answer.
+    pub version: Option<String>,
+    /// The roles that it runs, sorted.
+    pub roles: Vec<String>,
+}
+
+/// One group of alerts.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Open {
+    /// The id of the group.
+    pub id: String,
+    /// That of its worst alert.
+    pub severity: String,
+    /// The host that it is about, if that is known.
+    pub host: Option<String>,
+    /// The first line of its message.
+    pub line: String,
+    /// For how long it has been open.
+    pub age_seconds: u64,
+    /// Whether there is no data about it.
+    pub unknown: bool,
+    /// Whether Alertmanager or a maintenance holds it back.
+    pub muted: bool,
+}

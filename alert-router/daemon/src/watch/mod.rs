@@ -1,0 +1,21 @@
+//! The tasks that look at the world beside the webhooks, and tell the engine what they see.
+//!
+//! | module | question |
+//! |---|---|
+//! | `chain` | Can alerts arrive, or is Prometheus or Alertmanager dead? |
+//! | `compare` | Does Alertmanager know of an end, an alert or a silence that no webhook told? |
+//! | `scrapes` | Has another project's alert ended, or only lost its data? |
+//! | `reactions` | Has a person put 👀 or 🔕 on a message in Discord? |
+//! | `own_disk` | Is the disk of the journal full, or read-only? |
+//! | `secrets` | Has a file with a secret changed? |
+//! | `heartbeat` | May an outside service be told that all is well? |
+//!
+//! `serve/parts.rs` starts them.
+
+pub(crate) mod chain;
+pub(crate) mod compare;
+pub mod heartbeat;
+pub mod own_disk;
+pub(crate) mod reactions;
+pub(crate) mod scrapes;
+pub(crate) mod secrets;

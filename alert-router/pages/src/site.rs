@@ -1,0 +1,114 @@
+//! Joins the pages to the daemon: every route, the graphs of messages, and the weekly report.
+
+use std::sync::Arc;
+
+use anyhow::{Context as _, Result};
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::secrets::Credentials;
+use gjallarhorn_daemon::serve::{Daemon, Pages};
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::worker::Draw;
+use gjallarhorn_service::http::{Route, Site};
+use tokio::task::JoinSet;
+
+use crate::alert::AlertPages;
+use crate::facts::muted::Mutes;
+use crate::graph::Graphs;
+use crate::login::Login;
+use crate::mute::actions::Actions;
+use crate::mute::{close, maintenance, maintenance_command};
+use crate::wall::prometheus::Prometheus;
+use crate::{Controls, history, preview, runbooks, status, wall, weekly};
+
+/// The pages for a configuration.
+///
+/// # Errors
+/// The URL or the certificate of Prometheus is invalid.
+pub fn make(
+    config: &Config,
+    credentials: &Credentials,
+    shared: &Arc<Shared>,
+) -> Result<Box<dyn Pages>> {
+    let graphs = Graphs::from_config(config, credentials, shared).context("prometheus")?;
+    Ok(Box::new(AllPages { graphs }))
+}
+
+struct AllPages {
+    graphs: Option<Arc<Graphs>>,
+}
+
+impl Pages for AllPages {
+    fn graphs(&self) -> Option<Draw> {
+        self.graphs.clone().map(Graphs::for_messages)
+    }
+
+    fn start(self: Box<Self>, daemon: Daemon<'_>, site: Site, tasks: &mut JoinSet<()>) -> Site {
+        let controls = Arc::new(Controls {
+            access: daemon.access.clone(),
+            shared: daemon.shared.clone(),
+            events: daemon.events.clone(),
+            prometheus: Arc::new(daemon.prometheus.clone().map(Prometheus::new)),
+        });
+        let mutes = Mutes::new(daemon.shared.clone(), daemon.alertmanagers.clone());
+
+        let reporter = weekly::Reporter {
+            controls: controls.clone(),
+            ledger: daemon.ledger.clone(),
+            mutes: mutes.clone(),
+            webhooks: daemon.webhooks.clone(),
+            mail: daemon.config.mail.clone(),
+            credentials: daemon.credentials.clone(),
+        };
+        tasks.spawn(reporter.run());
+
+        let routes = self.routes(&daemon, &controls, &mutes);
+        routes.into_iter().fold(site, Site::route)
+    }
+}
+
+impl AllPages {
+    fn routes(
+        self,
+        daemon: &Daemon<'_>,
+        controls: &Arc<Controls>,
+        mutes: &Arc<Mutes>,
+    ) -> Vec<Route> {
+        let (shared, secrets) = (&daemon.shared, &daemon.credentials.secrets);
+
+        // These change nothing.
+        let mut routes = vec![
+            status::route(shared, secrets, mutes),
+            status::overview::route(controls, mutes),
+            wall::route(shared, secrets, &controls.prometheus, mutes),
+            history::route(controls, &daemon.ledger),
+            preview::route(shared, secrets),
+            runbooks::route(),
+        ];
+
+        // These mute alerts, or let a person do so.
+        let alerts = AlertPages {
+            controls: controls.clone(),
+            ledger: daemon.ledger.clone(),
+            alertmanagers: daemon.alertmanagers.clone(),
+            graphs: self.graphs,
+            secrets: secrets.clone(),
+        };
+        routes.extend(alerts.routes());
+        routes.extend(Login::routes(&daemon.access));
+        routes.extend(close::routes(controls));
+        routes.push(maintenance_command::route(controls));
+
+        // Without a key, no link and no form can be signed.
+        if let Some(key) = daemon.access.key.clone() {
+            let actions = Actions {
+                key,
+                shared: shared.clone(),
+                events: daemon.events.clone(),
+                alertmanagers: daemon.alertmanagers.clone(),
+            };
+            routes.extend(actions.routes());
+            routes.extend(maintenance::routes(controls));
+        }
+        routes
+    }
+}
