@@ -73,7 +73,7 @@ groups:
         {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
         {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
       most_have_errors: query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)
-      # As in exporters/zfs/src/disks/advice.rs.
+      # As in exporters/zfs/src/disks/advice/mod.rs.
       check_shared: >-
         Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory
         (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear ${pool}` and `sudo zpool scrub ${pool}`.

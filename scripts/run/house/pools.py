@@ -15,7 +15,7 @@ from files import CHECKOUT, DAY, GB, HOUR, TB, boot_time, write
 from nvlist import Pairs, pack, unpack
 
 RECORDINGS = CHECKOUT / "common/zfs/fixtures/2.3.9"
-# Places in `vdev_stat_t` and `pool_scan_stat_t`, as in common/zfs/src/parse/layout.rs.
+# Places in `vdev_stat_t` and `pool_scan_stat_t`, as in common/zfs/src/parse/layout/mod.rs.
 STATE, ALLOCATED, SPACE, USABLE, FRAGMENTATION = 1, 3, 4, 5, 27
 FUNCTION, START, END, TO_EXAMINE, EXAMINED, PASS_START, PASS_ISSUED, ISSUED = 0, 2, 3, 4, 5, 10, 13, 14
 ONLINE = 7

@@ -122,7 +122,7 @@ impl Pi {
             .run(BUILD_AND_BOOT)
     }
 
-    /// Changes a state or an answer of the fake firmware. `tests/rig/pi/firmware/src/state.rs`
+    /// Changes a state or an answer of the fake firmware. `tests/rig/pi/firmware/src/state/mod.rs`
     /// lists the files.
     ///
     /// # Errors

@@ -147,7 +147,7 @@ fn the_house_is_in_sight_and_nothing_overlaps() -> Result<()> {
     }
     let frames = format!(
         "<script>{}</script>{}",
-        include_str!("wall/measure.js"),
+        include_str!("measure.js"),
         all.concat()
     );
     let folder = temporary()?;
