@@ -78,6 +78,25 @@ fn every_path_in_the_tables_of_the_architecture_exists() -> Result<()> {
 }
 
 #[test]
+fn every_test_that_the_architecture_names_exists() -> Result<()> {
+    let root = checkout();
+    let document = tree::read(&root.join("ARCHITECTURE.md"))?;
+    let (_, from_crates) = document.split_once("## Crates").unwrap_or_default();
+    let is_test = |word: &&str| {
+        word.matches('_').count() > 1 && word.chars().all(|one| one == '_' || one.is_lowercase())
+    };
+    let mut missing = Vec::from_iter(from_crates.split('`').filter(is_test));
+    assert!(missing.len() > 12, "{missing:?}");
+
+    for file in tree::files(&root, ".rs")? {
+        let source = tree::read(&root.join(file))?;
+        missing.retain(|name| !source.contains(&format!("fn {name}(")));
+    }
+    assert_eq!(missing, [""; 0]);
+    Ok(())
+}
+
+#[test]
 fn links_in_documents_lead_to_a_file_and_a_heading() -> Result<()> {
     assert_eq!(links::broken(&checkout())?, [""; 0]);
     Ok(())
