@@ -117,7 +117,7 @@ mod scrape;
 mod state;
 mod text;
 mod time;
-mod webhook;
+pub mod webhook;
 
 pub use chain::{ChainBreak, is_our_watchdog};
 pub use commands::Commands;

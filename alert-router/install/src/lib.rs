@@ -1,7 +1,7 @@
 //! The commands that install the router and prove that alerts arrive. None runs in the service.
 //!
-//! `setup` changes a machine, `check` finds its mistakes, `alerts` puts a user's alert settings into
-//! force, and `send_test` rings the phone. Each has a function `run`: start there. Their `flags` are
+//! `setup` changes a machine, `check` finds its mistakes, `alerts` puts a user's alert settings
+//! into force, and `send_test` rings the phone. Start at the `run` of each. Their `flags` are
 //! declared here, and `outcome` has their exit codes.
 //!
 //! `stack` is what they know of Prometheus, Alertmanager and systemd. `local` asks the router on

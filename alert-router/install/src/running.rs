@@ -24,7 +24,9 @@ const SWITCH: u64 = 15;
 /// What the running router says about its configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
+    /// It runs with the file.
     Same,
+    /// It runs with another content of the file.
     Other,
     /// The file no longer reaches anybody, so the router refuses it.
     Damaged,

@@ -3,9 +3,9 @@
 //! The struct in `file.rs` has one field for each top-level key, with its default. A section has a
 //! file of its name, or is in `sections.rs`. Those of the targets are in [`crate::targets`].
 //!
-//! `source` reads the file, `complaints` and `warnings` judge it, and `for_engine` makes the engine's
-//! policy of it. `last_good` keeps the copy that runs in place of a bad file, and `edit` changes the
-//! text for `setup`.
+//! `source` reads the file, `complaints` and `warnings` judge it, and `for_engine` makes the
+//! engine's policy of it. `last_good` keeps the copy that runs in place of a bad file, and `edit`
+//! changes the text for `setup`.
 
 mod access;
 pub mod complaints;

@@ -4,8 +4,8 @@
 //! the webhook at every group interval for ever, so a body that cannot be parsed is stored,
 //! reported to a person and answered 200. A 503 is repeated within seconds.
 //!
-//! `auth` says who may send. `arrivals` records what was accepted and refused, and `refusals` tells a
-//! person of a wrong token.
+//! `auth` says who may send. `arrivals` records what was accepted and refused, and `refusals` tells
+//! a person of a wrong token.
 
 pub mod arrivals;
 pub mod auth;

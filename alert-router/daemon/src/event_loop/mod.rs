@@ -81,7 +81,12 @@ struct Commit<F> {
 impl EventLoop {
     /// An event loop that continues after event `seq`, and the sender for its queue.
     #[must_use]
-    pub(crate) fn new(shared: Arc<Shared>, writer: Writer, seq: u64, keep: Keep) -> (Self, EventSender) {
+    pub(crate) fn new(
+        shared: Arc<Shared>,
+        writer: Writer,
+        seq: u64,
+        keep: Keep,
+    ) -> (Self, EventSender) {
         let (sender, queue) = mpsc::channel(QUEUE);
         let event_loop = EventLoop {
             queue,

@@ -86,7 +86,10 @@ impl Writer {
     ///
     /// # Errors
     /// Any [`JournalError`]. The router starts all the same.
-    pub(crate) async fn load(&mut self, timeout: Duration) -> Result<(StoredState, Note), JournalError> {
+    pub(crate) async fn load(
+        &mut self,
+        timeout: Duration,
+    ) -> Result<(StoredState, Note), JournalError> {
         self.ask(timeout, Job::Recall).await
     }
 

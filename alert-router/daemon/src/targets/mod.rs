@@ -6,8 +6,8 @@
 //! and name it in this file. A section that lists its targets by name gets [`Section`] from the
 //! smaller trait `Named`.
 //!
-//! `setup` has what the kinds share of `setup`, and `chat` spaces the requests to Slack, Telegram and
-//! ntfy. Its field in `config/file.rs` makes a kind a key of the file.
+//! `setup` has what the kinds share of `setup`, and `chat` spaces the requests to Slack, Telegram
+//! and ntfy. Its field in `config/file.rs` makes a kind a key of the file.
 
 mod chat;
 mod form;
@@ -16,8 +16,8 @@ pub mod setup;
 
 pub(crate) use section::BoxFuture;
 pub(crate) use section::{Gone, remote};
-pub use section::{delivered, stop_if_gone};
 pub use section::{Section, TestMessage};
+pub use section::{delivered, stop_if_gone};
 
 pub mod discord;
 pub mod mail;

@@ -109,7 +109,7 @@ fn hides(found: ChainBreak, cause: ChainBreak) -> bool {
     match found {
         ChainBreak::AlertmanagerDown => cause != found,
         ChainBreak::PrometheusDown => cause != found && cause != ChainBreak::AlertmanagerDown,
-        _ => false,
+        ChainBreak::NotForwarded | ChainBreak::NoRules | ChainBreak::NoWatchdog => false,
     }
 }
 

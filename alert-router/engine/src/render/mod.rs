@@ -5,8 +5,8 @@
 //! styles, and `push` a title and plain text, for the other kinds of targets. `details` describes a
 //! group for its page. `escape` escapes text for Discord, and the template `mail.html` for a mail.
 //!
-//! `unknown` has the words for an alert without data, `muted` lists what does not ring, and `report`
-//! lays out the weekly report.
+//! `unknown` has the words for an alert without data, `muted` lists what does not ring, and
+//! `report` lays out the weekly report.
 
 mod action;
 mod chat;

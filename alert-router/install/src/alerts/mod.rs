@@ -3,8 +3,9 @@
 //! [`Source`] reads the file, and `gjallarhorn_rules` makes the rules. [`folder`] writes them,
 //! [`reload`] has Prometheus load them, and [`review`] says whether they are in force.
 //!
-//! `command` is the verb `alerts`. `gjallarhorn_rules` finds the cases of a setting in `settings.rs`,
-//! and makes their rules in `custom.rs`. The Helm chart does the same in its templates.
+//! `command` is the verb `alerts`. `gjallarhorn_rules` finds the cases of a setting in
+//! `settings.rs`, and makes their rules in `custom.rs`. The Helm chart does the same in its
+//! templates.
 
 pub mod command;
 mod file;

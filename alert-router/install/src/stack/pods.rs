@@ -49,7 +49,7 @@ impl Pod {
 #[cfg(test)]
 impl Pod {
     /// Answers on its port of a loopback address, as an exporter with this role.
-    pub(super) fn answer_at(self, ip: &str, role: &str, is_active: bool) {
+    pub(crate) fn answer_at(self, ip: &str, role: &str, is_active: bool) {
         use std::io::{BufRead as _, BufReader, Write as _};
 
         let listener = std::net::TcpListener::bind(self.beside(ip)).unwrap();

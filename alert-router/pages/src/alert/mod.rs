@@ -3,7 +3,7 @@
 //!
 //! | path | who may press the buttons |
 //! |---|---|
-//! | `/alert/GROUP/EPISODE` | a browser that [`gjallarhorn_daemon::access`] lets start a maintenance |
+//! | `/alert/GROUP/EPISODE` | a browser that the daemon's `access` lets start a maintenance |
 //! | `/act/open/GROUP/EPISODE/…`, the signed link of a message | whoever has the link |
 //!
 //! The form posts to the page's own URL, so the page never contains the signed link.

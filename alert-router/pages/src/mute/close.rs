@@ -1,6 +1,6 @@
 //! Closes unknown alerts about a thing that was removed on purpose: the page
 //! `/close/GROUP/EPISODE`, and `POST /v1/close` for the command. An alert whose fault is seen
-//! cannot be closed. [`gjallarhorn_daemon::access`] guards both.
+//! cannot be closed. The daemon's `access` guards both.
 
 use std::fmt::Write as _;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! The page `/maintenance`: holds the messages about a host while a person works on it.
 //!
 //! It lists the hosts with links for the usual times. Each leads to a page with one button, which
-//! does it. [`gjallarhorn_daemon::access`] guards them.
+//! does it. The daemon's `access` guards them.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

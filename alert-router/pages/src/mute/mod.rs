@@ -1,4 +1,5 @@
-//! The pages and routes with which a person keeps an alert quiet. The daemon's `access` guards them.
+//! The pages and routes with which a person keeps an alert quiet. The daemon's `access` guards
+//! them.
 //!
 //! `actions` is behind the links of a message, and `silences` makes its silences in Alertmanager.
 //! `close` closes an unknown alert. `maintenance` is the page and `maintenance_command` the route

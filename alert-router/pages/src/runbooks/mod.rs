@@ -1,8 +1,8 @@
 //! The runbooks of the alert rules. They are in the program, so that the button in a message also
 //! works without the internet.
 //!
-//! `values` says which placeholder gets which value, `commands` quotes it, and `procedures` adds the
-//! sections of the manual that a runbook links to.
+//! `values` says which placeholder gets which value, `commands` quotes it, and `procedures` adds
+//! the sections of the manual that a runbook links to.
 
 mod commands;
 mod procedures;

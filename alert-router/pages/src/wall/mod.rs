@@ -5,8 +5,8 @@
 //! HTML. The script of the page keeps the clock, replaces the part that changes, and leaves out
 //! details until it fits the screen.
 //!
-//! `numbers`, `figures`, `disks` and `supply` have the queries of each kind of tile. `verdict` judges
-//! a disk, and `reasons.txt` has the words for each alert.
+//! `numbers`, `figures`, `disks` and `supply` have the queries of each kind of tile. `verdict`
+//! judges a disk, and `reasons.txt` has the words for each alert.
 
 mod basics;
 mod disks;

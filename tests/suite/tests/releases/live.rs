@@ -1,5 +1,5 @@
-//! Upgrades from the running programs of the last release. These tests also write the recordings that
-//! are missing.
+//! Upgrades from the running programs of the last release. These tests also write the recordings
+//! that are missing.
 
 use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Installation};
 use gjallarhorn_suite::quorum::faults;

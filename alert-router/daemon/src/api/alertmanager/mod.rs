@@ -63,7 +63,7 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// A URL or the certificate is invalid.
-    pub(crate) fn from_config(
+    pub fn from_config(
         config: &Config,
         credentials: &Credentials,
     ) -> Result<Option<Alertmanagers>> {
@@ -235,10 +235,7 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// No Alertmanager answers.
-    pub async fn own_silences(
-        &self,
-        alerts: &[Labels],
-    ) -> Result<BTreeMap<String, Timestamp>> {
+    pub async fn own_silences(&self, alerts: &[Labels]) -> Result<BTreeMap<String, Timestamp>> {
         let alerts: Vec<Identity> = alerts.iter().map(Identity::of).collect();
         let own = self
             .silences()

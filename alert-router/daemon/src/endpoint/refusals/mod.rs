@@ -1,8 +1,8 @@
 //! Tells a person and the log that webhooks are refused for their token.
 //!
 //! Anybody who reaches the router can cause a refusal, under any name. So a request only changes
-//! the record of [`crate::endpoint::arrivals`]. A task looks at that record, and what it writes is limited by
-//! time: all names that the router does not know share one limit.
+//! the record of [`crate::endpoint::arrivals`]. A task looks at that record, and what it writes is
+//! limited by time: all names that the router does not know share one limit.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

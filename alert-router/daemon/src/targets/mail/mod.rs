@@ -27,9 +27,9 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{BoxFuture, Section, TestMessage};
+use crate::names::is_this_machine;
 use crate::secrets::Credentials;
 use crate::worker::Workers;
-use crate::names::is_this_machine;
 use smtp::Session;
 use transport::{Recipient, SmtpServer};
 

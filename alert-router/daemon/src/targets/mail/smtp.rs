@@ -82,7 +82,11 @@ impl<'a> Session<'a> {
     ///
     /// # Errors
     /// [`SmtpError`].
-    pub(super) async fn deliver(self, envelope: &Envelope, mail: &[u8]) -> Result<String, SmtpError> {
+    pub(super) async fn deliver(
+        self,
+        envelope: &Envelope,
+        mail: &[u8],
+    ) -> Result<String, SmtpError> {
         self.deliver_latest(envelope, &|| Cow::Borrowed(mail)).await
     }
 

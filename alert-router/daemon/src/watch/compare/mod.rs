@@ -18,8 +18,8 @@ use tracing::{info, warn};
 use comparison::Sender;
 pub(crate) use comparison::{Comparison, Differences};
 
-use crate::api::alertmanager::{Alert, Alertmanagers};
 use crate::api::alertmanager::Answer;
+use crate::api::alertmanager::{Alert, Alertmanagers};
 use crate::endpoint::{DEFAULT_SENDER, WebhookEndpoint};
 
 /// Between two comparisons.

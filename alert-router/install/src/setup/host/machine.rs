@@ -99,10 +99,7 @@ pub(super) fn own_host(
 }
 
 /// What another run would correct, in sentences for `check`.
-pub(crate) fn outdated(
-    config_file: &Path,
-    config: &Config,
-) -> Result<Vec<String>> {
+pub(crate) fn outdated(config_file: &Path, config: &Config) -> Result<Vec<String>> {
     let record = Record::load(&record_file(config_file))?;
     let mut sentences = Vec::new();
     if let Some(url) = &config.external_url

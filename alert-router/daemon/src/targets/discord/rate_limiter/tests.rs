@@ -1,6 +1,6 @@
 use proptest::prelude::*;
 
-use crate::targets::discord::*;
+use super::*;
 
 const HOOK: &str = "1";
 
