@@ -3,7 +3,7 @@
 #![no_main]
 
 use gjallarhorn_engine::DiscordMessage;
-use gjallarhorn_engine::webhook::{Limits, parse};
+use gjallarhorn_engine::{Limits, parse};
 use gjallarhorn_engine::{Timestamp, preview};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_service::bounded::without_mark;
 use gjallarhorn_daemon::names::without_port;
 use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_service::bounded::without_mark;
 use gjallarhorn_setup::disk;
 use gjallarhorn_setup::yaml::{self, quoted};
 use serde::Deserialize;

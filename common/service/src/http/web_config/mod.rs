@@ -71,12 +71,6 @@ impl WebConfig {
             .transpose()
     }
 
-    /// The file.
-    #[must_use]
-    pub fn path(&self) -> &Path {
-        &self.path
-    }
-
     /// The certificate of this server (PEM), if it uses TLS.
     #[must_use]
     pub fn certificate(&self) -> Option<&[u8]> {
