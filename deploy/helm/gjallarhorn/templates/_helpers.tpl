@@ -185,3 +185,8 @@ matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [rou
 matchLabels: {{- include "gjallarhorn.selector" . | nindent 2 }}
 {{- end }}
 {{- end }}
+
+{{/* Not empty if the pod that reads the health of the disks is deployed. Whoever refuses a privileged exporter does not get it either. */}}
+{{- define "gjallarhorn.readsSmart" -}}
+{{- if and (.Values.smart).enabled (.Values.exporter).enabled (.Values.exporter).privileged }}true{{ end }}
+{{- end }}
