@@ -340,6 +340,20 @@ families:
     version: 2025.01.20
     labels: {job: any, instance: any}
 
+  # ipmi_exporter
+  - name: ipmi_up
+    from: ipmi_exporter
+    version: 1.10.0
+    labels: {job: any, instance: any, collector: [ipmi]}
+  - name: ipmi_sensor_state
+    from: ipmi_exporter
+    version: 1.10.0
+    labels: {job: any, instance: any, id: any, name: any, type: any}
+  - name: ipmi_fan_speed_state
+    from: ipmi_exporter
+    version: 1.10.0
+    labels: {job: any, instance: any, id: any, name: any}
+
   # Prometheus and Alertmanager
   - name: prometheus_config_last_reload_successful
     from: prometheus
