@@ -3,14 +3,18 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::health::{SourceReport, problems};
 use gjallarhorn_service::text::{ago, bytes};
+use gjallarhorn_service::{FailureKind, Timestamp};
 
 use super::disks::Disk;
+use super::exporter::{CLOCK, UNITS};
 use super::filesystems::{Filesystem, Filesystems, Found, Part};
 use super::kernel::Kernel;
+use super::memory_errors::MemoryErrors;
 use super::network::Card;
+use super::temperature::Chip;
+use super::units::Unit;
 
 /// The last reading of each source that succeeded.
 #[derive(Default)]
@@ -18,7 +22,10 @@ pub(super) struct Readings {
     pub(super) kernel: Option<(Timestamp, Kernel)>,
     pub(super) cards: Option<(Timestamp, Vec<Card>)>,
     pub(super) disks: Option<(Timestamp, Vec<Disk>)>,
-    pub(super) celsius: Option<(Timestamp, f64)>,
+    pub(super) chips: Option<(Timestamp, BTreeMap<String, Chip>)>,
+    pub(super) memory_errors: Option<(Timestamp, MemoryErrors)>,
+    pub(super) is_synchronised: Option<(Timestamp, bool)>,
+    pub(super) units: Option<(Timestamp, Vec<Unit>)>,
     pub(super) filesystems: BTreeMap<Part, (Timestamp, Filesystems)>,
 }
 
@@ -64,12 +71,26 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
             ],
         );
     }
-    if let Some((taken, celsius)) = readings.celsius {
-        section(
-            "Temperature",
-            taken,
-            vec![("CPU", format!("{celsius:.0} °C"))],
-        );
+    if let Some((taken, errors)) = readings.memory_errors {
+        let rows = vec![
+            ("corrected", errors.corrected.to_string()),
+            ("not corrected", errors.uncorrected.to_string()),
+        ];
+        section("Memory errors since the boot", taken, rows);
+    }
+    if let Some((taken, chips)) = &readings.chips {
+        section("Temperature", *taken, chips.iter().map(chip).collect());
+    }
+    if let Some((taken, is_synchronised)) = readings.is_synchronised {
+        let answer = if is_synchronised { "yes" } else { "NO" };
+        section("Clock", taken, vec![("synchronised", answer.to_owned())]);
+    }
+    if let Some((taken, units)) = &readings.units {
+        let mut rows: Vec<_> = units.iter().map(unit).collect();
+        if units.iter().all(|unit| unit.state != "failed") {
+            rows.insert(0, ("failed", "none".to_owned()));
+        }
+        section("Units of systemd", *taken, rows);
     }
     if let Some((taken, disks)) = &readings.disks {
         section("Disk I/O", *taken, disks.iter().map(disk).collect());
@@ -77,8 +98,43 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
     if let Some((taken, cards)) = &readings.cards {
         section("Network", *taken, cards.iter().map(card).collect());
     }
-    out.push_str(&problems(health, now));
+    out.push_str(&not_read(health, now));
     out.trim_start().to_owned()
+}
+
+/// What this exporter has no way to see, and then what has failed.
+fn not_read(health: &[SourceReport], now: Timestamp) -> String {
+    let (mut out, mut others) = (String::new(), Vec::new());
+    for row in health {
+        let subject = match (row.source, row.failure()) {
+            (CLOCK, Some(FailureKind::Absent)) => "The clock is",
+            (UNITS, Some(FailureKind::Absent)) => "The units are",
+            _ => {
+                others.push(row.clone());
+                continue;
+            }
+        };
+        let _ = write!(out, "\n{subject} not watched:\n  {}\n", row.error);
+    }
+    out + &problems(&others, now)
+}
+
+fn chip<'a>((name, chip): (&'a String, &Chip)) -> (&'a str, String) {
+    let text = match (chip.celsius(), chip.limit()) {
+        (Some(celsius), Some(limit)) => format!("{celsius:.0} °C, limit {limit:.0} °C"),
+        (Some(celsius), None) => format!("{celsius:.0} °C, and it names no limit"),
+        (None, _) => "NOT WATCHED: a sensor does not answer".to_owned(),
+    };
+    (name, text)
+}
+
+fn unit(unit: &Unit) -> (&str, String) {
+    let text = match (unit.state.as_str(), unit.restarts) {
+        ("failed", _) => "FAILED".to_owned(),
+        (state, 0) => state.to_owned(),
+        (state, restarts) => format!("{state}, restarts: {restarts}"),
+    };
+    (&unit.name, text)
 }
 
 fn filesystem(filesystem: &Filesystem) -> (&str, String) {

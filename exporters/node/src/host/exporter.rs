@@ -15,19 +15,26 @@ use gjallarhorn_service::{Failure, Timestamp, lock};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
+use super::clock;
 use super::disks;
 use super::explain::{self, Readings};
 use super::families::TABLE;
 use super::filesystems::{self, Part};
 use super::kernel;
+use super::memory_errors;
 use super::network;
 use super::temperature;
+use super::units;
 
 const KERNEL: &str = "kernel";
 const NETWORK: &str = "network";
 const DISK_IO: &str = "disk_io";
 const TEMPERATURE: &str = "temperature";
+const MEMORY_ERRORS: &str = "memory_errors";
+pub(super) const CLOCK: &str = "clock";
+pub(super) const UNITS: &str = "units";
 const INTERVAL: Duration = Duration::from_secs(30);
+const UNITS_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The role `host`, for the list of roles.
 #[derive(Clone, Copy, Debug)]
@@ -101,10 +108,34 @@ impl Host {
     }
 
     fn read_temperature(&self, now: Timestamp) -> Result<(), Failure> {
-        let celsius = temperature::read(&self.root)?;
+        let chips = temperature::read(&self.root)?;
         self.results
-            .put(TEMPERATURE, "", now, temperature::samples(celsius));
-        lock(&self.readings).celsius = celsius.map(|celsius| (now, celsius));
+            .put(TEMPERATURE, "", now, temperature::samples(&chips));
+        lock(&self.readings).chips = Some((now, chips));
+        Ok(())
+    }
+
+    fn read_memory_errors(&self, now: Timestamp) -> Result<(), Failure> {
+        let outcome = memory_errors::read(&self.root);
+        let errors = outcome.as_ref().ok().copied().flatten();
+        self.results
+            .put(MEMORY_ERRORS, "", now, memory_errors::samples(errors));
+        lock(&self.readings).memory_errors = errors.map(|errors| (now, errors));
+        outcome.map(drop)
+    }
+
+    fn read_clock(&self, now: Timestamp) -> Result<(), Failure> {
+        let is_synchronised = clock::read(&self.root)?;
+        self.results
+            .put(CLOCK, "", now, clock::samples(is_synchronised));
+        lock(&self.readings).is_synchronised = Some((now, is_synchronised));
+        Ok(())
+    }
+
+    fn read_units(&self, now: Timestamp) -> Result<(), Failure> {
+        let units = units::read(&self.root, units::DEADLINE)?;
+        self.results.put(UNITS, "", now, units::samples(&units));
+        lock(&self.readings).units = Some((now, units));
         Ok(())
     }
 
@@ -134,11 +165,15 @@ impl Role for Host {
             let host = Arc::clone(&self);
             Poll::every(INTERVAL, source, move |now| read(&host, now))
         };
+        let host = Arc::clone(&self);
         vec![
             poll(KERNEL, Host::read_kernel),
             poll(NETWORK, Host::read_network),
             poll(DISK_IO, Host::read_disks),
             poll(TEMPERATURE, Host::read_temperature),
+            poll(MEMORY_ERRORS, Host::read_memory_errors),
+            poll(CLOCK, Host::read_clock),
+            Poll::every(UNITS_INTERVAL, UNITS, move |now| host.read_units(now)),
             poll(Part::System.source(), |host, now| {
                 host.read_filesystems(Part::System, now)
             }),

@@ -4,6 +4,8 @@ use gjallarhorn_metrics::families;
 
 /// What a CPU can spend its time on, in the order of `parse::cpu_ticks`.
 pub(super) const MODES: [&str; 5] = ["user", "system", "idle", "iowait", "steal"];
+/// The states of a unit that have a sample.
+pub(super) const UNIT_STATES: [&str; 2] = ["failed", "activating"];
 
 families! {
     /// Always 1. The kernel's hostname, by which the rules find a node_exporter on the same host.
@@ -18,6 +20,11 @@ families! {
     /// Processes that the kernel has killed since the boot, because the host or their container had
     /// no memory left.
     pub(crate) OOM_KILLS = counter "host_oom_kills_total" None [];
+    /// Errors that ECC memory has corrected since the boot. No sample if the kernel knows no memory
+    /// controller, or if one cannot be read.
+    pub(crate) CORRECTED = counter "host_memory_corrected_errors_total" None [];
+    /// Errors that ECC memory has found since the boot, and could not correct.
+    pub(crate) UNCORRECTED = counter "host_memory_uncorrected_errors_total" None [];
     /// The load average of five minutes: processes that run, or wait for a CPU or a disk.
     pub(crate) LOAD = gauge "host_load" None [];
     /// CPUs that are online.
@@ -28,6 +35,23 @@ families! {
     /// The hottest sensor of the CPU. No sample if it has none, as in a virtual machine, or if one
     /// cannot be read.
     pub(crate) TEMPERATURE = gauge "host_cpu_temperature_celsius" Celsius [];
+    /// The hottest sensor of each chip of the CPU. `chip` is the same as in node_exporter.
+    pub(crate) CHIP_TEMPERATURE = gauge "host_chip_temperature_celsius" Celsius [chip];
+    /// The lowest critical temperature of the sensors of a chip. No sample if it names none.
+    pub(crate) CHIP_LIMIT = gauge "host_chip_temperature_limit_celsius" Celsius [chip];
+    /// 0 if the kernel calls its clock unsynchronised and its possible error has reached 16
+    /// seconds, otherwise 1.
+    pub(crate) SYNCHRONISED = gauge "host_clock_synchronised" None [];
+
+    /// The services, mounts and timers that have failed, without transient units. No sample if
+    /// systemd cannot be asked.
+    pub(crate) UNITS_FAILED = gauge "host_units_failed" None [];
+    /// 1 for a service, mount or timer that has failed or is starting. No sample in another state,
+    /// or for a transient unit.
+    pub(crate) UNIT_STATE = gauge "host_unit_state" None [name, state: &UNIT_STATES];
+    /// How often systemd has restarted a service that runs or is starting. No sample before the
+    /// first restart, or for a transient unit.
+    pub(crate) UNIT_RESTARTS = counter "host_unit_restarts_total" None [name];
 
     /// Always 1. The type of the file system at `/`. If it is ZFS, its space is that of its pool.
     pub(crate) ROOT = gauge "host_root_filesystem_info" None [fstype];

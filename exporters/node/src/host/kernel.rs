@@ -4,15 +4,12 @@ use std::time::Duration;
 
 use gjallarhorn_host::root::{Root, absent_is};
 use gjallarhorn_metrics::Snapshot;
-use gjallarhorn_service::{Failure, FailureKind};
+use gjallarhorn_service::Failure;
 
 use super::families::{
     CPU_TIME, CPUS, LOAD, MEMORY_SIZE, MEMORY_USABLE, MODES, NAME, OOM_KILLS, UPTIME,
 };
-use super::{SERIES_LIMIT, parse};
-
-/// `stat` has a number for each interrupt, and a line for each CPU.
-const LIMIT_BYTES: usize = 1 << 20;
+use super::{LIMIT_BYTES, SERIES_LIMIT, parse, parsed};
 
 /// Sizes are in bytes, and the uptime is in seconds.
 pub(super) struct Kernel {
@@ -62,11 +59,6 @@ pub(super) fn read(root: &Root, earlier: Option<[u64; 5]>) -> Result<Kernel, Fai
 /// The kernel may lower `idle` and `iowait` a little, which Prometheus would take for a restart.
 fn never_less(ticks: [u64; 5], earlier: [u64; 5]) -> [u64; 5] {
     std::array::from_fn(|mode| ticks[mode].max(earlier[mode]))
-}
-
-fn parsed<T>(root: &Root, path: &str, parse: fn(&str) -> Option<T>) -> Result<T, Failure> {
-    parse(&root.text(path, LIMIT_BYTES)?)
-        .ok_or_else(|| Failure::new(FailureKind::Malformed, "read", format!("/{path}")))
 }
 
 impl Kernel {

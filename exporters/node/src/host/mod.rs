@@ -1,19 +1,22 @@
-//! The host role: the space of file systems, memory, the CPU, disks and network traffic, which
-//! every host needs watched.
+//! The host role: the space of file systems, memory, the CPU, disks, network traffic, the clock and
+//! systemd's units, which every host needs watched.
 //!
-//! `families` has the metrics, and `exporter` the polls. `kernel`, `network`, `filesystems`,
-//! `disks` and `temperature` each read one source and make its samples. [`parse`] has their
-//! parsers, and selects the mounts that are safe to ask.
+//! `families` has the metrics, `exporter` the polls and `explain` their text. [`parse`] has the
+//! parsers, and selects the mounts that are safe to ask. Each other module reads one source and
+//! makes its samples.
 
+mod clock;
 mod disks;
 mod explain;
 mod exporter;
 mod families;
 mod filesystems;
 mod kernel;
+mod memory_errors;
 mod network;
 pub mod parse;
 mod temperature;
+mod units;
 
 pub use exporter::HostExporter;
 #[cfg(test)]
@@ -21,10 +24,23 @@ mod tests;
 
 use std::path::Path;
 
-use gjallarhorn_service::bounded;
+use gjallarhorn_host::root::Root;
+use gjallarhorn_service::{Failure, FailureKind, bounded};
 
 /// The largest number of series of one source.
 const SERIES_LIMIT: usize = 2000;
+/// `/proc/stat` has a number for each interrupt, and a line for each CPU.
+const LIMIT_BYTES: usize = 1 << 20;
+
+fn parsed<T>(root: &Root, path: &str, parse: fn(&str) -> Option<T>) -> Result<T, Failure> {
+    parse(&root.text(path, LIMIT_BYTES)?)
+        .ok_or_else(|| Failure::new(FailureKind::Malformed, "read", format!("/{path}")))
+}
+
+/// Whether the exporter looks at the host from outside, as from a pod.
+fn is_contained(root: &Root) -> bool {
+    !root.is_own() || root.is_of_container()
+}
 
 /// The text of a small file of sysfs; `None` if it cannot be read.
 fn attribute(directory: &Path, name: &str) -> Option<String> {

@@ -1,4 +1,4 @@
-use std::os::unix::fs::MetadataExt as _;
+use std::os::unix::fs::{MetadataExt as _, symlink};
 
 use gjallarhorn_host::{mounts, testing};
 use gjallarhorn_service::Timestamp;
@@ -180,7 +180,7 @@ tmpfs /scratch tmpfs defaults";
 2 1 8:1 / /srv/data rw - xfs /dev/sda1 rw
 3 1 0:25 /systemd/inaccessible/dir /home ro - tmpfs tmpfs rw";
     let machine = Machine::new();
-    std::os::unix::fs::symlink("/srv/data", machine.root.path().join("link")).unwrap();
+    symlink("/srv/data", machine.root.path().join("link")).unwrap();
     let mut samples = machine.samples(
         &[("etc/fstab", fstab), ("proc/1/mountinfo", mounts)],
         "host_filesystem_mounted{mountpoint=",
@@ -295,6 +295,84 @@ fn the_temperature_is_that_of_the_hottest_sensor_of_the_cpu() {
     assert_eq!(celsius(&cpu), ["52.5"]);
     let silent = [("sys/class/hwmon/hwmon1/temp2_input", "")];
     assert_eq!(celsius(&silent), [""; 0]);
+}
+
+#[test]
+fn each_chip_has_the_name_that_node_exporter_gives_it_and_its_lowest_limit() {
+    let machine = Machine::new();
+    let sys = machine.root.path().join("sys");
+    for (number, device, driver) in [
+        (0, "platform/coretemp.0", "coretemp"),
+        (1, "pci0000:00/0000:00:18.3", "k10temp"),
+        (2, "virtual/thermal/thermal_zone0", "cpu_thermal"),
+        (3, "", "soc_thermal"),
+    ] {
+        let chip = sys.join(format!("class/hwmon/hwmon{number}"));
+        testing::put(&chip, "name", driver).unwrap();
+        testing::put(&chip, "temp1_input", &format!("5{number}000\n")).unwrap();
+        if !device.is_empty() {
+            testing::put(&sys, &format!("devices/{device}/uevent"), "").unwrap();
+            symlink(format!("../../../devices/{device}"), chip.join("device")).unwrap();
+        }
+    }
+    let files = [
+        ("sys/class/hwmon/hwmon0/temp1_crit", "100000\n"),
+        ("sys/class/hwmon/hwmon0/temp1_crit_alarm", "0\n"),
+        ("sys/class/hwmon/hwmon0/temp2_input", "99000\n"),
+        ("sys/class/hwmon/hwmon0/temp2_crit", "105000\n"),
+    ];
+    assert_eq!(
+        machine.samples(&files, "host_chip_temperature_"),
+        [
+            r#"celsius{chip="pci0000:00_0000:00:18_3"} 51"#,
+            r#"celsius{chip="platform_coretemp_0"} 99"#,
+            r#"celsius{chip="soc_thermal"} 53"#,
+            r#"celsius{chip="thermal_thermal_zone0"} 52"#,
+            r#"limit_celsius{chip="platform_coretemp_0"} 100"#,
+        ]
+    );
+
+    let silent = [("sys/class/hwmon/hwmon0/temp2_input", "")];
+    let others = machine.samples(&silent, "host_chip_temperature_celsius");
+    assert_eq!(others.len(), 3, "{others:?}");
+}
+
+#[test]
+fn memory_errors_are_the_sums_of_all_controllers_or_unknown() {
+    let machine = Machine::new();
+    let no_controller = [("sys/devices/system/edac/mc/uevent", "")];
+    assert_eq!(machine.samples(&no_controller, "host_memory_"), [""; 0]);
+    assert_eq!(machine.stage.state_of("memory_errors", ""), Some("ok"));
+
+    let controllers = [
+        ("sys/devices/system/edac/mc/mc0/ce_count", "7\n"),
+        ("sys/devices/system/edac/mc/mc0/ue_count", "3\n"),
+        ("sys/devices/system/edac/mc/mc1/ce_count", "5\n"),
+        ("sys/devices/system/edac/mc/mc1/ue_count", "0\n"),
+    ];
+    assert_eq!(
+        machine.samples(&controllers, "host_memory_"),
+        ["corrected_errors_total 12", "uncorrected_errors_total 3"]
+    );
+
+    let damaged = [("sys/devices/system/edac/mc/mc1/ue_count", "")];
+    assert_eq!(machine.samples(&damaged, "host_memory_"), [""; 0]);
+    assert_eq!(
+        machine.stage.state_of("memory_errors", ""),
+        Some("malformed")
+    );
+}
+
+#[test]
+fn only_a_running_host_has_a_clock() {
+    let recorded = Machine::new();
+    assert_eq!(recorded.samples(&KERNEL, "host_clock_"), [""; 0]);
+    assert_eq!(recorded.stage.state_of("clock", ""), Some("absent"));
+
+    let seen_from_a_pod = Machine::new();
+    symlink("/proc", seen_from_a_pod.root.path().join("proc")).unwrap();
+    let samples = seen_from_a_pod.samples(&[], "host_clock_synchronised ");
+    assert!(samples == ["0"] || samples == ["1"], "{samples:?}");
 }
 
 proptest! {

@@ -1,0 +1,288 @@
+//! A real dbus-daemon, with a stand-in for systemd on it.
+
+use std::io::{BufRead as _, BufReader};
+use std::os::unix::net::UnixListener;
+use std::process::{Child, Command, Stdio};
+
+use gjallarhorn_host::testing;
+use gjallarhorn_service::Timestamp;
+use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::health::Health;
+use gjallarhorn_service::role::Role as _;
+use gjallarhorn_service::testing::Stage;
+use tokio::runtime::Runtime;
+
+use super::*;
+use crate::host::exporter::Host;
+
+/// What the list says of a unit, and what its object says afterwards.
+#[derive(Clone, Copy)]
+struct Fake {
+    name: &'static str,
+    listed: [&'static str; 2],
+    /// `None` if its object is gone.
+    state: Option<&'static str>,
+    restarts: u32,
+    is_transient: bool,
+}
+
+fn unit(name: &'static str, state: &'static str, substate: &'static str, restarts: u32) -> Fake {
+    Fake {
+        name,
+        listed: [state, substate],
+        state: Some(state),
+        restarts,
+        is_transient: false,
+    }
+}
+
+fn object(number: usize) -> OwnedObjectPath {
+    format!("{MANAGER_PATH}/unit/{number}").try_into().unwrap()
+}
+
+struct FakeManager(Vec<Fake>);
+
+#[zbus::interface(name = "org.freedesktop.systemd1.Manager")]
+impl FakeManager {
+    fn list_units_by_patterns(&self, states: Vec<String>, patterns: Vec<String>) -> Vec<Row> {
+        let mut rows = Vec::new();
+        for (number, fake) in self.0.iter().enumerate() {
+            let [state, substate] = fake.listed.map(str::to_owned);
+            if (states.contains(&state) || states.contains(&substate))
+                && patterns.iter().any(|end| fake.name.ends_with(&end[1..]))
+            {
+                rows.push((
+                    fake.name.to_owned(),
+                    String::new(),
+                    "loaded".to_owned(),
+                    state,
+                    substate,
+                    String::new(),
+                    object(number),
+                    0,
+                    String::new(),
+                    "/".try_into().unwrap(),
+                ));
+            }
+        }
+        rows
+    }
+}
+
+#[zbus::interface(name = "org.freedesktop.systemd1.Unit")]
+impl Fake {
+    #[zbus(property)]
+    fn transient(&self) -> bool {
+        self.is_transient
+    }
+
+    #[zbus(property)]
+    fn active_state(&self) -> &str {
+        self.state.unwrap()
+    }
+}
+
+struct FakeService(u32);
+
+#[zbus::interface(name = "org.freedesktop.systemd1.Service")]
+impl FakeService {
+    #[zbus(property)]
+    fn n_restarts(&self) -> u32 {
+        self.0
+    }
+}
+
+struct Bus {
+    root: tempfile::TempDir,
+    daemon: Child,
+}
+
+impl Bus {
+    /// `rule` is the last one of its policy.
+    fn start(rule: &str) -> Bus {
+        let root = tempfile::tempdir().unwrap();
+        let folder = root.path().display();
+        let config = format!(
+            "<busconfig><listen>unix:path={folder}/{SOCKET}</listen><auth>EXTERNAL</auth>
+             <servicedir>{folder}/services</servicedir><policy context='default'><allow own='*'/>
+             <allow send_destination='*'/><allow receive_sender='*'/>{rule}</policy></busconfig>"
+        );
+        let service = format!("[D-BUS Service]\nName={SYSTEMD}\nExec=/bin/false\n");
+        testing::put(root.path(), "run/dbus/config", &config).unwrap();
+        testing::put(root.path(), "services/systemd.service", &service).unwrap();
+
+        let mut daemon = Command::new("dbus-daemon")
+            .arg(format!("--config-file={folder}/run/dbus/config"))
+            .args(["--nofork", "--print-address"])
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()
+            .expect("the package dbus-daemon");
+        let address = BufReader::new(daemon.stdout.take().unwrap()).lines().next();
+        assert!(address.is_some(), "dbus-daemon has not started");
+        Bus { root, daemon }
+    }
+
+    /// It answers until the result is dropped.
+    fn systemd(&self, units: &[Fake]) -> (Connection, Runtime) {
+        let runtime = Runtime::new().unwrap();
+        let connection = runtime.block_on(async {
+            let stream = UnixStream::connect(self.root.path().join(SOCKET)).await;
+            let mut builder = zbus::connection::Builder::unix_stream(stream.unwrap())
+                .name(SYSTEMD)?
+                .serve_at(MANAGER_PATH, FakeManager(units.to_vec()))?;
+            for (number, fake) in units.iter().enumerate() {
+                if fake.state.is_some() {
+                    builder = builder.serve_at(object(number), *fake)?;
+                }
+                if fake.state.is_some() && fake.name.ends_with(".service") {
+                    builder = builder.serve_at(object(number), FakeService(fake.restarts))?;
+                }
+            }
+            builder.build().await
+        });
+        (connection.unwrap(), runtime)
+    }
+
+    /// The samples about units, and the text of `explain`.
+    fn read(&self) -> (Vec<String>, String) {
+        let stage = Stage::new(Host::new(self.root.path(), &Health::new("test")));
+        let now = Timestamp::now();
+        drop(stage.round("units", now));
+        let page = stage.page(now);
+        let samples = page.lines().filter(|line| line.starts_with("host_unit"));
+        let mut samples: Vec<String> = samples.map(str::to_owned).collect();
+        samples.sort();
+        (samples, stage.role.explain(now))
+    }
+
+    /// Why a service on the host itself cannot read the units.
+    fn failure_on_host(&self) -> Failure {
+        let root = Root::new(self.root.path()).made_own();
+        read(&root, DEADLINE).err().unwrap()
+    }
+
+    fn stop(&mut self) {
+        drop(self.daemon.kill());
+        drop(self.daemon.wait());
+    }
+}
+
+impl Drop for Bus {
+    fn drop(&mut self) {
+        self.stop();
+    }
+}
+
+#[test]
+fn only_lasting_units_that_fail_start_or_restart_have_samples() {
+    let bus = Bus::start("");
+    let transient = |fake| Fake {
+        is_transient: true,
+        ..fake
+    };
+    let _systemd = bus.systemd(&[
+        unit("ssh.service", "active", "running", 0),
+        unit("restic.service", "failed", "failed", 5),
+        unit("restic.timer", "failed", "failed", 0),
+        unit("sanoid.timer", "active", "running", 0),
+        unit("mnt-my\\x2dnas.mount", "activating", "mounting", 0),
+        unit("photos.service", "activating", "auto-restart", 40),
+        unit("nfs.service", "active", "running", 1),
+        unit("session-4.scope", "failed", "failed", 0),
+        transient(unit("run-u7.service", "failed", "failed", 0)),
+        transient(unit("run-u8.service", "active", "running", 9)),
+    ]);
+
+    let (samples, explained) = bus.read();
+    assert_eq!(
+        samples,
+        [
+            r#"host_unit_restarts_total{name="nfs.service"} 1"#,
+            r#"host_unit_restarts_total{name="photos.service"} 40"#,
+            r#"host_unit_state{name="mnt-my\\x2dnas.mount",state="activating"} 1"#,
+            r#"host_unit_state{name="photos.service",state="activating"} 1"#,
+            r#"host_unit_state{name="restic.service",state="failed"} 1"#,
+            r#"host_unit_state{name="restic.timer",state="failed"} 1"#,
+            "host_units_failed 2",
+        ]
+    );
+    for line in [
+        "restic.timer         FAILED\n",
+        "photos.service       activating, restarts: 40\n",
+    ] {
+        assert!(explained.contains(line), "{explained}");
+    }
+}
+
+#[test]
+fn a_unit_that_vanishes_after_the_list_is_left_out() {
+    let bus = Bus::start("");
+    let then = |state, fake| Fake { state, ..fake };
+    let _systemd = bus.systemd(&[
+        then(None, unit("a.service", "active", "running", 0)),
+        then(None, unit("b.mount", "failed", "failed", 0)),
+        then(Some("inactive"), unit("c.service", "failed", "failed", 0)),
+    ]);
+    assert_eq!(bus.read().0, ["host_units_failed 0"]);
+}
+
+#[test]
+fn without_systemd_or_without_a_bus_the_units_are_absent() {
+    let mut bus = Bus::start("");
+    assert_eq!(
+        chain(&bus.failure_on_host()),
+        "ask systemd: absent: it is not on the system bus"
+    );
+
+    bus.stop();
+    assert_eq!(bus.failure_on_host().kind, FailureKind::Absent);
+
+    std::fs::remove_file(bus.root.path().join(SOCKET)).unwrap();
+    assert_eq!(bus.failure_on_host().kind, FailureKind::Absent);
+    assert!(bus.read().1.contains("mount the host's /run/dbus"));
+}
+
+#[test]
+fn a_refusal_is_a_fault_on_a_host_and_not_in_a_container() {
+    let locked = Bus::start("<deny user='*'/>");
+    let strict = Bus::start(&format!("<deny send_destination='{SYSTEMD}'/>"));
+    let _systemd = strict.systemd(&[]);
+
+    for (bus, why) in [(&locked, "libnss-systemd"), (&strict, "AccessDenied")] {
+        let on_host = chain(&bus.failure_on_host());
+        assert!(
+            on_host.starts_with("ask systemd: denied") && on_host.contains(why),
+            "{on_host}"
+        );
+
+        let (samples, explained) = bus.read();
+        assert_eq!(samples, [""; 0]);
+        assert!(
+            explained.starts_with("The units are not watched:\n  ask systemd: absent: ")
+                && explained.contains("AppArmor")
+                && !explained.contains("Cannot read"),
+            "{explained}"
+        );
+    }
+}
+
+#[test]
+fn a_bus_that_says_nothing_is_given_up() {
+    let root = tempfile::tempdir().unwrap();
+    std::fs::create_dir_all(root.path().join("run/dbus")).unwrap();
+    let _silent = UnixListener::bind(root.path().join(SOCKET)).unwrap();
+    let outcome = read(&Root::new(root.path()), Duration::from_millis(50));
+    assert_eq!(outcome.err().unwrap().kind, FailureKind::Timeout);
+}
+
+#[test]
+fn too_many_units_are_not_asked() {
+    let bus = Bus::start("");
+    let many = Fake {
+        state: None,
+        ..unit("worker.service", "active", "running", 0)
+    };
+    let _systemd = bus.systemd(&vec![many; UNITS_LIMIT + 1]);
+    assert_eq!(bus.failure_on_host().kind, FailureKind::Oversized);
+}
