@@ -1,10 +1,5 @@
 //! What another machine gets from each route of both programs, if it has no secret.
 
-#![expect(
-    clippy::disallowed_methods,
-    reason = "the test writes the programs' files"
-)]
-
 use std::collections::BTreeSet;
 use std::fs;
 
