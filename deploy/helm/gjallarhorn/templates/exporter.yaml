@@ -68,11 +68,13 @@ spec:
             - {name: usr-lib, mountPath: /host/usr/lib, readOnly: true}
             - {name: run-systemd, mountPath: /host/run/systemd, readOnly: true}
             - {name: run-udev, mountPath: /host/run/udev, readOnly: true}
+            # To ask systemd for failed units. The user of the pod may not start or stop one.
+            - {name: run-dbus, mountPath: /host/run/dbus, readOnly: true}
             {{- if ne (toString .dataDisks) "false" }}
             # Without the propagation, the pod would miss a later mount, and keep a pool or disk busy after it was unmounted.
             - {name: rootfs, mountPath: /host/rootfs, readOnly: true, mountPropagation: HostToContainer}
             {{- end }}
-            {{- if ($.Values.smart).enabled }}
+            {{- if include "gjallarhorn.readsSmart" $ }}
             - {name: smart, mountPath: /host/var/lib/gjallarhorn-smart, readOnly: true}
             {{- end }}
             {{- with $.Values.web.secret }}
@@ -88,10 +90,11 @@ spec:
         - {name: usr-lib, hostPath: {path: /usr/lib}}
         - {name: run-systemd, hostPath: {path: /run/systemd}}
         - {name: run-udev, hostPath: {path: /run/udev}}
+        - {name: run-dbus, hostPath: {path: /run/dbus}}
         {{- if ne (toString .dataDisks) "false" }}
         - {name: rootfs, hostPath: {path: /}}
         {{- end }}
-        {{- if ($.Values.smart).enabled }}
+        {{- if include "gjallarhorn.readsSmart" $ }}
         - {name: smart, hostPath: {path: /var/lib/gjallarhorn-smart, type: DirectoryOrCreate}}
         {{- end }}
         {{- with $.Values.web.secret }}

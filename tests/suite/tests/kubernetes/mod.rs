@@ -86,7 +86,7 @@ fn make_machine(node: &Node) -> Result<()> {
     // A post-renderer of Helm.
     let script = "#!/bin/sh\nsed 's#hostPath: {path: /#hostPath: {path: /var/lib/machine/#'\n";
     node.shell(&format!(
-        "mkdir -p /var/lib/machine/{{proc,sys,dev,etc,usr/lib,run/systemd,run/udev}}
+        "mkdir -p /var/lib/machine/{{proc,sys,dev,etc,usr/lib,run/systemd,run/udev,run/dbus}}
          cp -r exporters/node/fixtures/microk8s-clean/. /var/lib/machine
          cat >/var/lib/on-machine <<'END'\n{script}END
          chmod +x /var/lib/on-machine"

@@ -76,6 +76,11 @@ const CASES: &[Case] = &[
         ..case("node", "the mount of `/run/systemd`", "exporter")
     },
     Case {
+        pod: without_mount!("exporter", "/host/run/dbus"),
+        says: "ask systemd",
+        ..case("host", "the mount of `/run/dbus`", "exporter")
+    },
+    Case {
         values: ",exporter.privileged=false",
         says: "open /dev/vcio_gencmd",
         ..case("pi", "`privileged`", "exporter")
