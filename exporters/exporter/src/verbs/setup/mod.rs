@@ -2,11 +2,12 @@
 //! the service.
 //!
 //! - [`allow`]: who may ask. [`drop_in`]: the rights of the service. [`service`]: restarts it, and
-//!   says what it reads.
+//!   says what it reads. [`ipmi`]: the exporter for a server's BMC.
 //! - The part of a role is in its crate, behind [`gjallarhorn_service::exporter::Exporter`].
 
 mod allow;
 mod drop_in;
+mod ipmi;
 mod service;
 
 use std::collections::BTreeSet;
@@ -61,7 +62,10 @@ pub(super) fn run(
     } else {
         changes(&file, settings, &candidates, flags, setup)?
     };
-    let steps = steps_of_roles(&mut files, setup)?;
+    let config = files.first().map(|file| file.text().to_owned());
+    let config = config.unwrap_or_default();
+    let mut steps = steps_of_roles(&mut files, setup)?;
+    steps.extend(ipmi::steps(&config, &mut files, flags, setup)?);
     let files = plan::needed(files);
     let is_done = files.is_empty() && steps.is_empty();
     if !files.is_empty() {
