@@ -117,9 +117,8 @@ pub(crate) struct SetupFlags {
     /// Remove everything that `setup` made
     #[arg(long)]
     pub(crate) undo: bool,
-    /// Also start the timer that reads the health of the disks with smartctl, as root and without
-    /// network
-    #[arg(long, conflicts_with = "undo")]
+    /// Also enable gjallarhorn-smart.timer, as the package does
+    #[arg(long, hide = true, conflicts_with = "undo")]
     pub(crate) smart: bool,
     /// Answer only these monitoring hosts, this host and the members of its cluster: names,
     /// addresses or networks; may be repeated
@@ -211,7 +210,7 @@ pub(crate) enum Verb {
     /// Read the health of the disks with smartctl, for the role smart; gjallarhorn-smart.timer runs
     /// this
     ///
-    /// Needs root and smartmontools. Wakes no disk that is asleep. Writes
+    /// Needs root. Without smartctl it only lists the disks. Wakes no disk that is asleep. Writes
     /// /var/lib/gjallarhorn-smart/disks.json.
     ReadSmart(SmartFlags),
     /// Give the state directory to another user; the Helm chart runs this before the exporter

@@ -30,7 +30,12 @@ pub(super) fn config_file(options: &Options, paths: &Paths) -> ConfigFile {
 
 pub(super) fn run(options: &Options, paths: &Paths, flags: SmartFlags) -> anyhow::Result<ExitCode> {
     // The service reports a file that is refused.
-    let file = config_file(options, paths);
+    let file = if flags.container {
+        // The node may have the package too, with other settings under the same path.
+        ConfigFile::new(options, &paths.root.join(STATE).join("container")).without_backups()
+    } else {
+        config_file(options, paths)
+    };
     let content = file.for_start()?;
     file.keep(&content);
     let settings = content.settings;
@@ -62,7 +67,12 @@ fn in_container(settings: &Settings, root: &Path) -> anyhow::Result<ExitCode> {
         .name("signals".to_owned())
         .spawn(move || sender.send(ends.wait()))?;
     loop {
-        match timer::run(&settings.smart, &settings.zfs.bays, Path::new("/")) {
+        let outcome = if timer::is_enabled(Path::new("/")) {
+            Ok("The node's own timer reads the disks".to_owned())
+        } else {
+            timer::run(&settings.smart, &settings.zfs.bays, Path::new("/"))
+        };
+        match outcome {
             Ok(summary) => print(&format!("{summary}\n"))?,
             Err(failure) => tracing::error!(
                 error = chain(&failure),

@@ -10,10 +10,14 @@ use gjallarhorn_service::text::{ago, listed};
 use super::parse::{Errors, Problem, Reading};
 use super::readings::{Disk, FILE, Readings, State};
 
+const NOT_RUN: &str = "The health of the disks is unknown: the timer has not run yet.\n  \
+                       If it is off, run: sudo systemctl enable --now gjallarhorn-smart.timer\n";
+
 /// The whole text at `now`, in seconds since 1970.
 pub(super) fn text(readings: Result<&Readings, &Failure>, now: u64) -> String {
     let readings = match readings {
         Ok(readings) => readings,
+        Err(failure) if failure.is_absent() => return NOT_RUN.to_owned(),
         Err(failure) => {
             return format!(
                 "The health of the disks is unknown.\n  {}\n",
@@ -26,7 +30,9 @@ pub(super) fn text(readings: Result<&Readings, &Failure>, now: u64) -> String {
         since(readings.written, now)
     );
     if readings.disks.is_empty() {
-        out.push_str("It has found no SATA, SAS, USB or NVMe disk.\n");
+        out.push_str(
+            "It has found no SATA, SAS, USB or NVMe disk. Those behind a RAID controller are found only if smartctl is installed.\n",
+        );
     }
     for one in &readings.disks {
         disk(one, now, &mut out);

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_host::root::{Entry, Root};
+use gjallarhorn_host::root::Root;
 use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
@@ -17,7 +17,7 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 use super::config::Config;
 use super::families::TABLE;
 use super::observe::{self, Parsed};
-use super::readings::{Disk, FILE, Readings};
+use super::readings::{Disk, Readings};
 
 /// The source of the file.
 pub(super) const TIMER: &str = "timer";
@@ -43,21 +43,24 @@ impl Exporter for SmartExporter {
         "Health of disks (SMART and NVMe), from the file of the timer gjallarhorn-smart.";
     const PORT: u16 = 19140;
     const TABLE: &[&Definition] = TABLE;
-    /// The role is not missed after `setup --undo` has deleted the file. A timer that stops leaves
-    /// an old file, which is reported.
+    /// The role is not missed after the owner has deleted the file. A timer that stops leaves an
+    /// old file, which is reported.
     const IS_CONFIGURED: bool = true;
 
-    /// Finds out whether the timer has written its file on the machine below `root`.
+    /// Finds out whether the timer has found a disk on the machine below `root`.
     ///
     /// # Errors
-    /// `absent` if it has not.
+    /// `absent` if it has not, or has not run.
     fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
-        match Root::new(root).entry(FILE)? {
-            Entry::Absent => Err(
-                Failure::new(FailureKind::Absent, "find", format!("/{FILE}")).because(
-                    "`sudo gjallarhorn-exporter setup --smart` starts the timer that writes it",
-                ),
-            ),
+        let absent = |why| Err(Failure::new(FailureKind::Absent, "find", "a disk").because(why));
+        match Readings::load(&Root::new(root)) {
+            Err(failure) if failure.is_absent() => {
+                absent("the timer gjallarhorn-smart has not run")
+            }
+            Ok(readings) if readings.disks.is_empty() && !readings.watches_any() => {
+                absent("the timer gjallarhorn-smart has found none")
+            }
+            // The role reports a file that cannot be read.
             _ => Ok("the readings of the timer gjallarhorn-smart".to_owned()),
         }
     }

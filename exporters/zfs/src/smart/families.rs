@@ -15,7 +15,8 @@ families! {
     /// serial number, `serial` is its device.
     pub INFO = gauge "smart_disk_info" None [serial, name, device, model, medium, smartctl];
     /// What happened in the last run of the timer; one series for each disk. `idle`: not asked,
-    /// because that could wake it or keep it awake. `unsupported`: it has no SMART.
+    /// because that could wake it or keep it awake. `unsupported`: it has no SMART, or
+    /// the host has no smartctl.
     pub STATE = gauge "smart_disk_state" None [serial, state: State::WORDS];
     /// When the disk was last read; no sample if never.
     pub READ = gauge "smart_disk_read_timestamp_seconds" Seconds [serial];

@@ -21,6 +21,7 @@ mod observe;
 pub mod parse;
 pub(crate) mod readings;
 mod setup;
+mod smartd;
 #[cfg(test)]
 mod tests;
 pub mod timer;

@@ -34,7 +34,7 @@ gjallarhorn_metrics::label_values! {
         /// It was not asked, because that could wake it or keep it awake.
         #[default]
         Idle = "idle",
-        /// It has no SMART.
+        /// It has no SMART, or the host has no smartctl.
         Unsupported = "unsupported",
         /// smartctl has failed, or its output is not valid.
         Failed = "failed",
@@ -157,6 +157,11 @@ impl Readings {
     /// `now`.
     pub(super) fn current(root: &Root, now: u64) -> Result<Readings, Failure> {
         let readings = Readings::load(root)?;
+        // On such a host nobody misses the timer.
+        if !readings.watches_any() {
+            return Ok(readings);
+        }
+
         let failure =
             |kind, why: String| Err(Failure::new(kind, "use", format!("/{FILE}")).because(why));
         let age = now.abs_diff(readings.written);
@@ -181,6 +186,11 @@ impl Readings {
             Some(error) => failure(FailureKind::Refused, error),
             None => Ok(readings),
         }
+    }
+
+    /// Whether the host has or had a disk with SMART, or may have one that was not found.
+    pub(super) fn watches_any(&self) -> bool {
+        self.error.is_some() || self.disks.iter().chain(&self.gone).any(Disk::is_watched)
     }
 }
 
@@ -242,6 +252,11 @@ impl Disk {
                 Ok(Some(reading))
             }
         }
+    }
+
+    /// Whether it has SMART, or may have.
+    pub(super) fn is_watched(&self) -> bool {
+        self.state != State::Unsupported || self.read.is_some()
     }
 
     /// Whether it is in a volume of a RAID controller.

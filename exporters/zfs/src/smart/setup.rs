@@ -1,160 +1,191 @@
-//! The role's part of `setup`: offers the timer that reads the health of the disks. It runs as
-//! root, so it is never started without being asked for.
-
-use std::path::Path;
+//! The role's part of `setup`: turns off the smartd that our package has brought, and says if
+//! smartctl is missing. The package enables the timer, so `--undo` leaves that on.
 
 use gjallarhorn_service::setup::{Setup, SetupError, Step};
 
-use super::readings::FILE;
-use super::timer::has_disks;
+use super::smartd;
+use super::timer::{NO_SMARTCTL, has_disks, is_enabled};
 
-const TIMER: &str = "gjallarhorn-smart.timer";
-const SERVICE: &str = "gjallarhorn-smart.service";
-/// The link that `systemctl enable` makes, below the root of the host.
-const ENABLED: &str = "etc/systemd/system/timers.target.wants/gjallarhorn-smart.timer";
-const UNITS: [&str; 3] = [
-    "etc/systemd/system",
-    "usr/lib/systemd/system",
-    "lib/systemd/system",
-];
 const PROGRAMS: [&str; 4] = ["usr/sbin", "usr/bin", "usr/local/sbin", "sbin"];
-const OFFER: &str = "A timer can read the health of the disks (SMART) every 10 minutes. It runs smartctl as root, without network, \
-                     and leaves\nsleeping disks alone.";
+/// With this file, a smartd that runs was turned on again by the owner.
+const TURNED_OFF: &str = "var/lib/gjallarhorn-smart/smartd-turned-off";
+const SMARTD: &str =
+    "smartd came with the exporter, which does not need it. It can wake disks or keep them awake.";
 
-/// Says or asks what to do with the timer.
 pub(super) fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
-    let root = setup.root;
-    let is_enabled = root.join(ENABLED).is_symlink();
-    let is_requested = setup.requested.contains(&"smart");
-    if setup.is_undo && is_enabled {
-        setup.print(&format!("{TIMER} will be stopped, and /{FILE} deleted.\n"))?;
-        return Ok(vec![
-            systemctl("disable --now", TIMER),
-            systemctl("stop", SERVICE),
-            Step::Delete(root.join(FILE)),
-        ]);
+    if setup.is_undo {
+        return undo(setup);
     }
-    if setup.is_undo || is_enabled || !is_requested && !has_disks(root) {
-        return Ok(Vec::new());
-    }
-    let missing = missing(root);
-    // The first run ends before the exporter is restarted, so that it finds the file.
-    let start = vec![
-        systemctl("start", SERVICE),
-        systemctl("enable --now", TIMER),
-    ];
-    if is_requested {
-        if !missing.is_empty() {
-            return Err(SetupError::Failed(format!(
-                "{TIMER} cannot run yet. First:\n\n{}",
-                missing.trim_end()
-            )));
-        }
-        setup.print(&format!("\n{TIMER} will be started.\n"))?;
-        return Ok(start);
-    }
-    if !setup.may_ask || !missing.is_empty() {
-        setup.print(&format!(
-            "\n{OFFER} To start it:\n\n{missing}    sudo gjallarhorn-exporter setup --smart\n"
-        ))?;
-        return Ok(Vec::new());
-    }
-    Ok(if setup.confirm(&format!("\n{OFFER} Start it?"), true)? {
-        start
-    } else {
-        Vec::new()
-    })
-}
 
-fn systemctl(verb: &str, unit: &str) -> Step {
-    let advice = Some(format!("Its log: journalctl -u {SERVICE} -n 20"));
-    Step::Run {
-        command: format!("systemctl {verb} {unit}"),
-        advice,
-    }
-}
-
-/// The commands that install what the timer needs and the host lacks.
-fn missing(root: &Path) -> String {
-    let has = |folders: &[&str], name| {
-        folders
-            .iter()
-            .any(|folder| root.join(folder).join(name).exists())
-    };
-    let needs = [
-        (
-            has(&PROGRAMS, "smartctl"),
-            "sudo apt install --no-install-recommends smartmontools",
-        ),
-        (
-            has(&UNITS, TIMER),
-            "sudo install -m 0644 deploy/systemd/gjallarhorn-smart.* /etc/systemd/system/",
-        ),
-    ];
-    needs
+    let has_smartctl = PROGRAMS
         .iter()
-        .filter(|(is_there, _)| !is_there)
-        .map(|(_, command)| format!("    {command}\n"))
-        .collect()
+        .any(|folder| setup.root.join(folder).join("smartctl").exists());
+    if !has_smartctl && has_disks(setup.root) {
+        setup.print(&format!(
+            "\nThe health of the disks is not watched: {NO_SMARTCTL}\n"
+        ))?;
+    }
+
+    let mut steps = turn_off_smartd(setup)?;
+    if setup.requested.contains(&"smart") && !is_enabled(setup.root) {
+        setup.print("\ngjallarhorn-smart.timer will be started.\n")?;
+        // The first run ends before the exporter is restarted, so that it finds the file.
+        steps.push(Step::Run {
+            command: "systemctl start gjallarhorn-smart.service".to_owned(),
+            advice: Some("Its log: journalctl -u gjallarhorn-smart.service -n 20".to_owned()),
+        });
+        steps.push(Step::run("systemctl enable --now gjallarhorn-smart.timer"));
+    }
+    Ok(steps)
+}
+
+fn turn_off_smartd(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
+    let note = setup.root.join(TURNED_OFF);
+    if note.exists() || !smartd::runs_because_of_us(setup.root) {
+        return Ok(Vec::new());
+    }
+    if !setup.may_ask {
+        setup.print(&format!("\n{SMARTD} It will be turned off.\n"))?;
+    } else if !setup.confirm(&format!("\n{SMARTD} Turn it off?"), true)? {
+        return Ok(Vec::new());
+    }
+    Ok(vec![
+        Step::Write(note, "`setup` has turned smartd off.\n".to_owned()),
+        Step::run("systemctl disable --now smartmontools.service"),
+    ])
+}
+
+fn undo(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
+    let note = setup.root.join(TURNED_OFF);
+    if !note.exists() {
+        return Ok(Vec::new());
+    }
+    let mut steps = Vec::new();
+    if setup.root.join("usr/sbin/smartd").exists() {
+        setup.print("smartd will be turned on again.\n")?;
+        // Without waiting: smartd fails on a host that has no disk for it.
+        steps.push(Step::run(
+            "systemctl enable --now --no-block smartmontools.service",
+        ));
+    }
+    steps.push(Step::Delete(note));
+    Ok(steps)
 }
 
 #[cfg(test)]
 mod tests {
     use std::fs;
+    use std::os::unix::fs::symlink;
+    use std::path::Path;
 
     use gjallarhorn_service::testing::with_setup;
+    use tempfile::TempDir;
 
     use super::*;
 
-    const START: &str = "systemctl start gjallarhorn-smart.service";
+    const OFF: &str = "systemctl disable --now smartmontools.service";
+    const STATUS: &str = "Package: gjallarhorn-exporter\nStatus: install ok installed\nRecommends: dbus, smartmontools\n\n\
+                          Package: gsmartcontrol\nStatus: deinstall ok config-files\nDepends: smartmontools\n\n";
 
-    /// The first command after `--yes` and a further flag.
-    fn first_command(root: &Path, flag: &str) -> Result<String, SetupError> {
-        let (steps, _) = with_setup(root, "", |setup| {
-            (setup.may_ask, setup.is_undo) = (false, flag == "--undo");
-            setup.requested = if flag == "--smart" { &["smart"] } else { &[] };
-            steps(setup)
+    fn write(root: &Path, path: &str, text: &str) {
+        let path = root.join(path);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+
+    fn enable(root: &Path, target: &str, unit: &str) {
+        write(root, unit, "");
+        let folder = root.join(format!("etc/systemd/system/{target}.target.wants"));
+        fs::create_dir_all(&folder).unwrap();
+        symlink(root.join(unit), folder.join(unit)).unwrap();
+    }
+
+    /// Debian after `apt install gjallarhorn-exporter`.
+    fn installed() -> TempDir {
+        let host = tempfile::tempdir().unwrap();
+        for (path, text) in [
+            ("sys/class/block/sda", ""),
+            ("usr/sbin/smartctl", ""),
+            ("usr/sbin/smartd", ""),
+            ("etc/smartmontools/run.d/10mail", ""),
+            ("etc/default/smartmontools", "#smartd_opts=\"\"\n"),
+            (
+                "etc/smartd.conf",
+                "# Sample\n\nDEVICESCAN -d removable -n standby -m root -M exec /usr/share/smartmontools/smartd-runner\n",
+            ),
+            (
+                "var/lib/apt/extended_states",
+                "Package: smartmontools\nArchitecture: amd64\nAuto-Installed: 1\n\n",
+            ),
+            ("var/lib/dpkg/status", STATUS),
+        ] {
+            write(host.path(), path, text);
+        }
+        enable(host.path(), "multi-user", "smartmontools.service");
+        host
+    }
+
+    /// The commands after a flag, or after an answer, and what was printed. Files are changed.
+    fn run(root: &Path, input: &str) -> (Vec<String>, String) {
+        let (steps, printed) = with_setup(root, input, |setup| {
+            (setup.may_ask, setup.is_undo) = (!input.starts_with("--"), input == "--undo");
+            setup.requested = if input == "--smart" { &["smart"] } else { &[] };
+            steps(setup).unwrap()
         });
-        Ok(steps?
-            .first()
-            .and_then(Step::command)
-            .unwrap_or_default()
-            .to_owned())
+        let mut commands = Vec::new();
+        for step in steps {
+            match step.command() {
+                Some(command) => commands.push(command.to_owned()),
+                None => step.apply().unwrap(),
+            }
+        }
+        (commands, printed)
     }
 
     #[test]
-    fn the_timer_is_started_only_on_request_and_with_smartctl() {
+    fn our_smartd_is_turned_off_once_and_undo_turns_it_on() {
+        let host = installed();
+        enable(host.path(), "timers", "gjallarhorn-smart.timer");
+        let on = "systemctl enable --now --no-block smartmontools.service";
+        let commands = ["n\n", "--undo", "\n", "--yes", "--undo", "--yes"]
+            .map(|input| run(host.path(), input).0.concat());
+        assert_eq!(commands, ["", "", OFF, "", on, OFF]);
+    }
+
+    #[test]
+    fn the_smartd_of_the_owner_or_of_another_package_is_left_alone() {
+        let proxmox = format!(
+            "{STATUS}Package: libpve-storage-perl\nStatus: install ok installed\nDepends: perl, smartmontools (>= 7)\n"
+        );
+        for (path, text) in [
+            ("etc/smartd.conf", "DEVICESCAN -s S/../.././02\n"),
+            ("etc/default/smartmontools", "smartd_opts=\"-i 60\"\n"),
+            ("etc/smartmontools/run.d/20phone", ""),
+            ("etc/systemd/system/smartmontools.service.d/vm.conf", ""),
+            (
+                "var/lib/apt/extended_states",
+                "Package: dbus\nAuto-Installed: 1\n\nPackage: smartmontools\nAuto-Installed: 0\n",
+            ),
+            ("var/lib/dpkg/status", &proxmox),
+        ] {
+            let host = installed();
+            write(host.path(), path, text);
+            assert_eq!(run(host.path(), "--yes"), Default::default(), "{path}");
+        }
+    }
+
+    #[test]
+    fn only_the_flag_starts_a_disabled_timer_and_a_missing_smartctl_is_named() {
         let host = tempfile::tempdir().unwrap();
         let root = host.path();
-        let add = |path: &str| fs::create_dir_all(root.join(path)).unwrap();
-        [
-            "sys/class/block/sda",
-            "usr/lib/systemd/system/gjallarhorn-smart.timer",
-        ]
-        .into_iter()
-        .for_each(add);
-        assert!(
-            first_command(root, "--smart")
-                .unwrap_err()
-                .to_string()
-                .ends_with("smartmontools")
-        );
-        [
-            "usr/sbin/smartctl",
-            "etc/systemd/system/timers.target.wants",
-        ]
-        .into_iter()
-        .for_each(add);
-        let commands = || ["", "--smart", "--undo"].map(|flag| first_command(root, flag).unwrap());
-        assert_eq!(commands(), ["", START, ""]);
-        std::os::unix::fs::symlink(
-            "/usr/lib/systemd/system/gjallarhorn-smart.timer",
-            root.join(ENABLED),
-        )
-        .unwrap();
-        assert_eq!(
-            commands(),
-            ["", "", "systemctl disable --now gjallarhorn-smart.timer"]
-        );
+        assert_eq!(run(root, "\n"), Default::default());
+
+        write(root, "sys/class/block/sda", "");
+        let (commands, printed) = run(root, "\n");
+        assert!(commands.is_empty() && printed.ends_with("apt install smartmontools\n"));
+
+        assert_eq!(run(root, "--smart").0.len(), 2);
+        enable(root, "timers", "gjallarhorn-smart.timer");
+        assert_eq!(run(root, "--smart").0.len(), 0);
     }
 }

@@ -60,7 +60,7 @@ fn a_member_of_a_volume_is_missed_until_it_is_back_replaced_or_ignored() {
         // Neither a reboot nor a run that fails ends it.
         machine.write("proc/sys/kernel/random/boot_id", "second");
         let version = machine.version.take();
-        machine.try_run(600).unwrap_err();
+        machine.run(600);
         machine.version = version;
         assert_eq!(machine.missed(), ["SAS00002"]);
         end(&mut machine);

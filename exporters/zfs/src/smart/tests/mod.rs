@@ -6,6 +6,7 @@ mod finding;
 mod gone;
 mod pages;
 mod parsing;
+mod resting;
 mod sleeping;
 mod usb;
 
@@ -236,7 +237,7 @@ impl Machine {
 
 impl Tools for Machine {
     fn smartctl(&self, arguments: &[&str]) -> Result<String, String> {
-        let version = self.version.ok_or("smartctl is not installed")?;
+        let version = self.version.ok_or(timer::NO_SMARTCTL)?;
         let option = |name| {
             arguments
                 .iter()

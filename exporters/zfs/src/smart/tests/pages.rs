@@ -188,7 +188,7 @@ fn a_file_that_is_old_or_damaged_gives_no_numbers() {
             "unsupported",
         ),
         (
-            |machine| drop((machine.version.take(), machine.try_run(600).unwrap_err())),
+            |machine| drop((machine.version.take(), machine.run(600))),
             "refused",
         ),
     ];

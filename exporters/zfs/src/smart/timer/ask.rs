@@ -1,6 +1,6 @@
 //! Decides whether a disk can be asked without waking it or keeping it awake, and asks it.
 
-use gjallarhorn_host::root::Root;
+use gjallarhorn_host::root::{Entry, Root};
 
 use super::Tools;
 use super::devices::Device;
@@ -39,6 +39,8 @@ pub(super) struct Run<'a> {
     pub(super) root: &'a Root,
     pub(super) tools: &'a dyn Tools,
     pub(super) scan: Scan,
+    /// Without it, the disks are only listed.
+    pub(super) has_smartctl: bool,
     /// Seconds since 1970.
     pub(super) now: u64,
 }
@@ -111,8 +113,22 @@ fn is_name(key: &DiskKey, name: &str) -> bool {
 }
 
 impl Run<'_> {
+    /// An LXC container sees the disks of its host in sysfs.
+    fn is_of_other_host(&self, device: &Device) -> bool {
+        let has = |path| !matches!(self.root.entry(path), Ok(Entry::Absent));
+        has("run/systemd/container") && !has(device.path.trim_start_matches('/'))
+    }
+
     /// Reads a disk if that is possible now.
     pub(super) fn ask(&self, device: &Device, known: Option<&Disk>) -> Outcome {
+        if !self.has_smartctl {
+            return Outcome::Left(State::Unsupported, super::NO_SMARTCTL.to_owned());
+        }
+        if self.is_of_other_host(device) && !known.is_some_and(Disk::is_watched) {
+            let why = "this container does not have its device";
+            return Outcome::Left(State::Unsupported, why.to_owned());
+        }
+
         let named = self
             .config
             .types

@@ -8,8 +8,9 @@ mod missed;
 mod smartctl;
 mod volumes;
 
-use std::fs;
+use std::fs::{self, File, TryLockError};
 use std::io;
+use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
 use std::thread;
 
@@ -24,7 +25,7 @@ use super::readings::{self, Disk, FILE, Readings, State, VERSION};
 use crate::disks::Bays;
 use ask::{Outcome, Run, is_named, is_serial};
 use devices::Device;
-pub(super) use smartctl::Tools;
+pub(super) use smartctl::{NO_SMARTCTL, Tools};
 
 /// So many disks are asked at the same time, so that some that hang do not use up the time of the
 /// run.
@@ -45,11 +46,19 @@ pub(crate) fn has_disks(root: &Path) -> bool {
         .any(|name| name.starts_with("sd") || name.starts_with("nvme"))
 }
 
+/// Whether the host below `root` has the timer's unit, and it is enabled. Blocks.
+#[must_use]
+pub fn is_enabled(root: &Path) -> bool {
+    // The link stays after `apt remove`, and leads nowhere then.
+    root.join("etc/systemd/system/timers.target.wants/gjallarhorn-smart.timer")
+        .exists()
+}
+
 /// Reads the disks of the host below `root` and writes the file. Returns a line about it. Blocks.
 ///
 /// # Errors
-/// The file cannot be read or written, or smartctl cannot be run, which the file then says too. A
-/// disk that cannot be read is no error here.
+/// The file cannot be read or written. What is wrong with smartctl or a disk is no error here: the
+/// exporter reports it, and a failed unit would be a second alert.
 pub fn run(config: &Config, bays: &Bays, root: &Path) -> Result<String, Failure> {
     run_with(
         config,
@@ -68,6 +77,10 @@ pub(super) fn run_with(
     now: u64,
 ) -> Result<String, Failure> {
     let path = root.join(FILE);
+    let Some(_turn) = take_turn(&path).map_err(|error| Failure::io("lock", &path, error))? else {
+        return Ok("Another run is reading the disks".to_owned());
+    };
+
     let root = Root::new(root);
     let mut earlier = earlier(&root, &path)?;
     let mut readings = Readings {
@@ -76,13 +89,22 @@ pub(super) fn run_with(
         boot: readings::boot(&root),
         ..Readings::default()
     };
-    let read = scan(tools).and_then(|scan| {
+    let scan = scan(tools);
+    // A host without smartctl has no fault, unless it had disks that were watched.
+    let has_smartctl = !scan.as_ref().is_err_and(|error| error == NO_SMARTCTL);
+    let scan = if has_smartctl || earlier.iter().any(Disk::is_watched) {
+        scan
+    } else {
+        Ok(Scan::default())
+    };
+    let read = scan.and_then(|scan| {
         read_all(
             &Run {
                 config,
                 root: &root,
                 tools,
                 scan,
+                has_smartctl,
                 now,
             },
             bays,
@@ -91,17 +113,34 @@ pub(super) fn run_with(
         )
     });
     readings.error = read.err();
-    earlier.retain(|disk| now.abs_diff(disk.last_seen) < MEMORY);
-    earlier.truncate(if readings.error.is_some() {
-        DISKS_LIMIT
-    } else {
-        GONE_LIMIT
-    });
+
+    // A run that has failed does not know which disks are gone.
+    if readings.error.is_none() {
+        earlier.retain(|disk| now.abs_diff(disk.last_seen) < MEMORY);
+        earlier.truncate(GONE_LIMIT);
+    }
     readings.gone = earlier;
     store(&path, &readings).map_err(|error| Failure::io("write", &path, error))?;
-    match readings.error {
-        Some(error) => Err(Failure::new(FailureKind::Refused, "read", "the disks").because(error)),
-        None => Ok(summary(&readings.disks)),
+    Ok(match readings.error {
+        Some(error) => format!("No disk was read: {error}"),
+        None if !has_smartctl => format!("No disk was read: {NO_SMARTCTL}"),
+        None => summary(&readings.disks),
+    })
+}
+
+/// Keeps other runs from the file until the result is dropped. `None` if one is at work.
+fn take_turn(path: &Path) -> io::Result<Option<File>> {
+    fs::create_dir_all(path.parent().unwrap_or(path))?;
+    // Whoever may open it could stop all readings.
+    let file = File::options()
+        .append(true)
+        .create(true)
+        .mode(0o600)
+        .open(path.with_extension("lock"))?;
+    match file.try_lock() {
+        Ok(()) => Ok(Some(file)),
+        Err(TryLockError::WouldBlock) => Ok(None),
+        Err(TryLockError::Error(error)) => Err(error),
     }
 }
 
@@ -206,7 +245,6 @@ fn read_all(
 /// Replaces the file in one step. Everybody may read it, as they may read the serial numbers in
 /// sysfs.
 fn store(path: &Path, readings: &Readings) -> io::Result<()> {
-    fs::create_dir_all(path.parent().unwrap_or(path))?;
     whole_file::replace(path, serde_json::to_vec(readings)?, Access::Public)
 }
 

@@ -12,6 +12,10 @@ const PAUSE: Duration = Duration::from_secs(1);
 /// The largest output. The usual one has 10 KiB.
 const LIMIT: u64 = 64 * 1024;
 
+/// Why there is no output on a host without the program.
+pub(in crate::smart) const NO_SMARTCTL: &str =
+    "smartctl is not installed on the host. Run: sudo apt install smartmontools";
+
 /// What the timer does besides reading files. Tests use a fake.
 pub(in crate::smart) trait Tools: Sync {
     /// Runs smartctl, and returns its output whatever its exit status is, or why there is none.
@@ -41,9 +45,7 @@ impl Tools for Installed {
 fn run(command: &mut Command, deadline: Duration) -> Result<String, String> {
     let started = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn();
     let mut child = started.map_err(|error| match error.kind() {
-        io::ErrorKind::NotFound => {
-            "smartctl is not installed on the host. Run: sudo apt install smartmontools".to_owned()
-        }
+        io::ErrorKind::NotFound => NO_SMARTCTL.to_owned(),
         _ => format!("cannot start smartctl: {error}"),
     })?;
     let (sender, receiver) = mpsc::channel();
