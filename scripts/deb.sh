@@ -10,7 +10,7 @@ maintainer="${DEBFULLNAME:-Gjallarhorn} <${DEBEMAIL:-nobody@gjallarhorn.invalid}
 homepage=${GJALLARHORN_HOME:+$'\n'Homepage: $GJALLARHORN_HOME}
 declare -A states=([gjallarhorn-exporter]=gjallarhorn [gjallarhorn-router]=gjallarhorn-router)
 declare -A users=([gjallarhorn-exporter]='' [gjallarhorn-router]=gjallarhorn)
-declare -A suggests=([gjallarhorn-exporter]=$'\nSuggests: smartmontools' [gjallarhorn-router]='')
+declare -A recommends=([gjallarhorn-exporter]=$'\nRecommends: dbus, libnss-systemd, smartmontools' [gjallarhorn-router]='')
 declare -A summaries=(
   [gjallarhorn-exporter]='Prometheus exporter for ZFS, Raspberry Pi, MicroK8s and backups'
   [gjallarhorn-router]='alert router from Alertmanager to Discord, mail and other services'
@@ -98,7 +98,7 @@ Version: $version
 Architecture: $2
 Maintainer: $maintainer
 Installed-Size: $size
-Depends: init-system-helpers (>= 1.54~), passwd, systemd${suggests[$1]}
+Depends: init-system-helpers (>= 1.54~), passwd, systemd${recommends[$1]}
 Section: net
 Priority: optional$homepage
 Description: ${summaries[$1]}
