@@ -149,6 +149,20 @@ render --show-only templates/quorum.yaml
 has '/host/snap, readOnly: true, mountPropagation: HostToContainer' "the pod does not see a refreshed snap"
 has 'name: hidden, mountPath: /host/var/snap/microk8s/common,' "the pod sees the volumes of other pods"
 
+for values in smart.enabled=false exporter.enabled=false exporter.privileged=false smart.enabled=true,exporter.enabled=false; do
+  render --set "monitoring.enabled=false,$values"
+  lacks gjallarhorn-smart "with $values, the pod for SMART or its folder is there"
+done
+render --show-only templates/smart.yaml --set exporter.nodeSelector.disks=many --set-json 'exporter.tolerations=[{"key": "nas"}]'
+has 'disks: many' "the pod for SMART runs on nodes without an exporter"
+has 'key: nas' "the pod for SMART lacks a toleration of the exporter"
+lacks Exists "the pod for SMART tolerates more than the exporter"
+terms=affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms
+term() { echo "{\"matchExpressions\": [{\"key\": \"$1\", \"operator\": \"Exists\"}]}"; }
+render --show-only templates/smart.yaml --set smart.nodeSelector.a=x \
+  --set-json "exporter.$terms=[$(term b), $(term c)]" --set-json "smart.$terms=[$(term d)]"
+[ "$(sed -n 's/.*- key: //p' <<<"$out" | xargs)" = 'a b d a c d' ] || fail "the values of smart do not narrow those of the exporter"
+
 local_images() { # HELM ARGUMENTS...
   render "$@"
   out=$(grep ' image: ' <<<"$out") || fail "the chart has no image"
@@ -177,7 +191,7 @@ render
 [ "$out" = "$first" ] || fail "a commit in the version of the chart changes its objects"
 mkdir -p "$chart/files/checksums"
 for program in exporter router; do echo "rebuilt-$program" >"$chart/files/checksums/gjallarhorn-$program"; done
-render --set backup.enabled=true,smart.enabled=true,router.standby.enabled=true,monitoring.enabled=false
+render --set backup.enabled=true,router.standby.enabled=true,monitoring.enabled=false
 # A pod has one checksum, also if it has two containers.
 out=$(sed '/name: own-state/{n;d}' <<<"$out")
 for program in exporter router; do

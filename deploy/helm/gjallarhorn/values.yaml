@@ -35,11 +35,12 @@ exporter:
     requests: {cpu: 10m, memory: 16Mi}
     limits: {memory: 64Mi}
 
-# The health of the disks (SMART and NVMe). A privileged pod without network runs the node's own smartctl as root, and the exporter reads
-# its file. Install smartmontools on these nodes. Its settings are `smart` in `exporter.config`: docs/zfs/smart.md in the sources
+# The health of the disks (SMART and NVMe). A privileged pod without network runs the node's own smartctl as root, if it has one, and the
+# exporter reads its file. Only with `exporter.privileged`. Its settings are `smart` in `exporter.config`: docs/zfs/smart.md in the sources
 smart:
-  enabled: false
-  nodeSelector: {kubernetes.io/os: linux}
+  enabled: true
+  # The pod runs where both these and those of `exporter` allow it.
+  nodeSelector: {}
   tolerations: [{operator: Exists}]
   affinity: {}
   resources:
@@ -154,7 +155,7 @@ monitoring:
   interval: 15s
   rules:
     enabled: true
-    # Files of rules/house to add, for what else runs in the cluster: certificates, disks, gitops, kubernetes, stores, watchers, or all.
+    # Files of rules/house to add: kubernetes, watchers, or all. kube-prometheus-stack has such rules too. The other files are always loaded.
     # If `podMonitors` is false, the alerts of host-health.yaml are left to the other Prometheus. `hosts` adds them here too.
     other_exporters: []
     # Files of rules/optional to add: backup, node, pi, quorum, or all.

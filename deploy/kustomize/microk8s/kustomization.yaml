@@ -2,4 +2,4 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gjallarhorn
-resources: [../parts/exporter, ../parts/quorum, ../parts/router, ../parts/networkpolicy, ../parts/monitoring]
+resources: [../parts/exporter, ../parts/smart, ../parts/quorum, ../parts/router, ../parts/networkpolicy, ../parts/monitoring]

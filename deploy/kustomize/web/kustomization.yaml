@@ -2,7 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
-  - target: {kind: DaemonSet|StatefulSet}
+  - target: {kind: DaemonSet|StatefulSet, labelSelector: app.kubernetes.io/component!=smart}
     patch: |
       - {op: add, path: /spec/template/spec/containers/0/livenessProbe/httpGet/scheme, value: HTTPS}
       - {op: add, path: /spec/template/spec/containers/0/readinessProbe/httpGet/scheme, value: HTTPS}

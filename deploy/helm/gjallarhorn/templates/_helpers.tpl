@@ -190,3 +190,43 @@ matchLabels: {{- include "gjallarhorn.selector" . | nindent 2 }}
 {{- define "gjallarhorn.readsSmart" -}}
 {{- if and (.Values.smart).enabled (.Values.exporter).enabled (.Values.exporter).privileged }}true{{ end }}
 {{- end }}
+
+{{/* The nodeSelector, tolerations and affinity of that pod: the nodes that both `exporter` and `smart` allow. */}}
+{{- define "gjallarhorn.smartPlace" -}}
+{{- $exporter := .Values.exporter }}
+{{- $smart := .Values.smart }}
+{{- $every := dict "operator" "Exists" }}
+{{- $theirs := $exporter.tolerations | default list }}
+{{- $own := $smart.tolerations | default list }}
+{{- $tolerations := list }}
+{{- range concat $theirs $own }}
+{{- if and (or (has $every $theirs) (has . $theirs)) (or (has $every $own) (has . $own)) }}{{ $tolerations = append $tolerations . }}{{ end }}
+{{- end }}
+
+{{- /* A nodeSelector cannot have one label twice, so that of `smart` becomes a term. */}}
+{{- $labels := list }}
+{{- range $key, $value := $smart.nodeSelector }}{{ $labels = append $labels (dict "key" $key "operator" "In" "values" (list $value)) }}{{ end }}
+
+{{- /* A node must match one term of each list, so each pair of terms becomes one. */}}
+{{- $required := "requiredDuringSchedulingIgnoredDuringExecution" }}
+{{- $terms := list (dict "matchExpressions" $labels "matchFields" list) }}
+{{- $affinity := dict }}
+{{- range $values := list $exporter $smart }}
+{{- $affinity = mergeOverwrite $affinity (deepCopy ($values.affinity | default dict)) }}
+{{- with dig "nodeAffinity" $required "nodeSelectorTerms" list ($values.affinity | default dict) }}
+{{- $pairs := list }}
+{{- range $term := . }}
+{{- range $earlier := $terms }}
+{{- $pair := dict }}
+{{- range $kind, $all := $earlier }}{{ $_ := set $pair $kind (concat $all (get $term $kind | default list) | default list) }}{{ end }}
+{{- $pairs = append $pairs $pair }}
+{{- end }}
+{{- end }}
+{{- $terms = $pairs }}
+{{- end }}
+{{- end }}
+{{- if or $labels (dig "nodeAffinity" $required "" $affinity) }}
+{{- $affinity = mergeOverwrite $affinity (dict "nodeAffinity" (dict $required (dict "nodeSelectorTerms" $terms))) }}
+{{- end }}
+{{- toYaml (dict "nodeSelector" $exporter.nodeSelector "tolerations" (uniq $tolerations) "affinity" $affinity) }}
+{{- end }}

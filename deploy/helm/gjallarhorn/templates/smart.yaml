@@ -1,7 +1,6 @@
 {{- with .Values.smart }}
-{{- if .enabled }}
-{{- if not $.Values.exporter.enabled }}{{ fail "smart.enabled needs exporter.enabled: the exporter serves what it reads" }}{{ end }}
-{{- $scope := dict "root" $ "component" "smart" "program" "gjallarhorn-exporter" "values" . }}
+{{- if include "gjallarhorn.readsSmart" $ }}
+{{- $scope := dict "root" $ "component" "smart" "program" "gjallarhorn-exporter" "values" (include "gjallarhorn.smartPlace" $ | fromYaml) }}
 {{- $name := include "gjallarhorn.name" $scope }}
 apiVersion: apps/v1
 kind: DaemonSet
