@@ -48,12 +48,14 @@ impl Exporter for BackupExporter {
     /// The targets of the configuration, in words.
     ///
     /// # Errors
-    /// `absent` if there are none: nobody can guess which backups a house relies on. `oversized` if
-    /// there are too many.
-    fn look(config: &Config, _root: &Path) -> Result<String, Failure> {
+    /// `absent` if there are none, and no data whose copies are looked for. `oversized` if there
+    /// are too many.
+    fn look(config: &Config, root: &Path) -> Result<String, Failure> {
         let names: Vec<&str> = config.targets.keys().map(String::as_str).collect();
         match names.len() {
-            0 if config.coverage.is_some() => Ok("no target, and the key `coverage`".to_owned()),
+            0 if Coverage::is_wanted(config.coverage.as_ref(), root) => {
+                Ok("no target; it names the data without a known backup".to_owned())
+            }
             0 => {
                 Err(Failure::new(FailureKind::Absent, "find", "a target in the section `backup:` of the configuration"))
             }

@@ -37,8 +37,7 @@ pub struct Config {
     pub(crate) copies: u32,
     /// How many of them in another house.
     pub(crate) offsite_copies: u32,
-    /// Which claims and datasets are compared with the backups. With this key the role runs without
-    /// targets too.
+    /// Which claims and datasets are compared with the backups.
     #[serde(deserialize_with = "with_defaults")]
     pub coverage: Option<coverage::Config>,
     /// Takes what jobs report over HTTP, in the way of healthchecks.io.

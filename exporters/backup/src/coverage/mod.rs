@@ -106,6 +106,17 @@ struct Known {
 }
 
 impl Coverage {
+    /// Whether there is data to list although no target is configured. Blocks.
+    pub(crate) fn is_wanted(config: Option<&Config>, root: &Path) -> bool {
+        config.map_or_else(
+            || Lister::has_pool(root),
+            |config| {
+                config.datasets != Some(false)
+                    || config.claims.unwrap_or(config.kubeconfig.is_some())
+            },
+        )
+    }
+
     /// `None` if there is no data to list.
     ///
     /// # Errors

@@ -222,6 +222,11 @@ pub(super) fn table(rows: &[Row], now: i64) -> String {
     if !reasons.is_empty() {
         out.push('\n');
     }
+    if rows.iter().any(|row| row.state == State::None) {
+        out.push_str(
+            "  If another machine copies the data, name it in `elsewhere` below `coverage`.\n",
+        );
+    }
     for reason in reasons.iter().rev() {
         let _ = writeln!(out, "  {:<16}{}", reason.word(), advice(*reason));
     }
@@ -282,7 +287,7 @@ fn advice(reason: Reason) -> &'static str {
             "A target that may hold it is damaged or has not been read, or the datasets have not been listed. See above."
         }
         Reason::HoldsBackups => {
-            "It contains a repository. If it contains nothing else, mark it as scratch."
+            "It contains a repository. If it has no children and contains nothing else, mark it as scratch."
         }
         Reason::Elsewhere => {
             "It seems to be copied by something that this exporter does not see. Add a target for that job, with `covers: NAME`."

@@ -144,6 +144,7 @@ impl Judge<'_> {
             .values()
             .all(|holder| holder.tool != Tool::Velero || holder.read.is_some());
         let today = self.now / 86_400;
+        let mut has_news = false;
         let row = |data: &Data<'_>| {
             let remembered = memory
                 .entry(format!("{} {}", data.kind().word(), data.name))
@@ -166,12 +167,23 @@ impl Judge<'_> {
                 None
             };
             let row = self.row(data, &found, remembered).with(outlook);
+            has_news |= row.state == State::None && !remembered.is_lacking;
             remembered.seen = today;
             remembered.is_lacking = matches!(row.state, State::None | State::Dropped);
             remembered.is_scratch = row.state == State::Scratch;
             row
         };
         let mut rows: Vec<Row> = all.iter().map(row).collect();
+
+        // New data joins a message that is sent anyway, and does not get its own some hours later.
+        if has_news && rows.iter().any(|row| row.state == State::New) {
+            for row in rows.iter().filter(|row| row.state == State::New) {
+                let key = format!("{} {}", row.kind.word(), row.name);
+                memory.entry(key).or_default().is_lacking = true;
+            }
+            return self.rows(memory);
+        }
+
         memory.retain(|_, remembered| today - remembered.seen <= REMEMBERED_DAYS);
         rows.sort_by(|one, other| {
             (one.state, one.kind, &one.name).cmp(&(other.state, other.kind, &other.name))
@@ -248,7 +260,10 @@ impl Judge<'_> {
         } else if let Some(earlier) = &remembered.copy {
             let (reason, _) = main_cause(found);
             (State::Dropped, (reason, Some(earlier.target.as_str())))
-        } else if found.is_waiting && self.now - data.created.as_second() < self.lasts {
+        } else if found.is_waiting
+            && !remembered.is_lacking
+            && self.now - data.created.as_second() < self.lasts
+        {
             (State::New, (Reason::Nothing, None))
         } else {
             (State::None, main_cause(found))

@@ -24,7 +24,8 @@ label_values! {
         Late = "late",
         /// It cannot be matched safely with a backup.
         Unknown = "unknown",
-        /// It has no copy yet, and no backup has run since it was created.
+        /// It has no copy yet, and no backup has run since it was created. It becomes `none`
+        /// early if other data does.
         New = "new",
         /// It has a copy on other disks that is not overdue.
         Covered = "covered",

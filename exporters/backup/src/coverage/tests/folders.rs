@@ -89,24 +89,36 @@ fn the_same_path_on_another_host_is_other_data() {
     );
 }
 
+fn with_datasets_created_at(times: &[i64]) -> House {
+    let created = |(number, time): (usize, &i64)| Dataset {
+        created: at(*time),
+        ..dataset(&format!("tank/{number}"), 1)
+    };
+    let datasets = times.iter().enumerate().map(created).collect();
+    let house = House::new(RESTIC, None, datasets);
+    house.read("r", [item(&usb(), [of_folders(&["/tank/0"], &[], None)])]);
+    house
+}
+
 #[test]
 fn new_data_waits_for_the_next_backup_and_no_longer() {
-    let created = |name, time| Dataset {
-        created: at(time),
-        ..dataset(name, 1)
-    };
-    let house = House::new(
-        RESTIC,
-        None,
-        vec![
-            created("tank/new", NIGHT + 1),
-            created("tank/skipped", NIGHT - 1),
-        ],
-    );
-    house.read("r", [item(&usb(), [of_folders(&["/tank/new"], &[], None)])]);
-    assert_eq!(
-        [house.verdict("tank/new").0, house.verdict("tank/skipped").0],
-        [State::New, State::None]
-    );
-    assert_eq!(house.row("tank/new", NOW + 24 * HOUR).state, State::None);
+    let house = with_datasets_created_at(&[NIGHT + 1, NIGHT + 8 * HOUR]);
+    let states = |now| ["tank/0", "tank/1"].map(|name| house.row(name, now).state);
+    assert_eq!(states(NOW), [State::New; 2]);
+    assert_eq!(states(NOW + 24 * HOUR), [State::None; 2]);
+}
+
+#[test]
+fn new_data_is_named_with_other_data_and_waits_once_that_was_named() {
+    let mut house = with_datasets_created_at(&[NIGHT + 1, NIGHT - 1]);
+    assert_eq!(house.verdict("tank/0").0, State::None);
+
+    house.restart(RESTIC);
+    house.read("r", [item(&usb(), [of_folders(&["/tank/0"], &[], None)])]);
+    house.datasets.push(Dataset {
+        created: at(NOW),
+        ..dataset("tank/later", 1)
+    });
+    let states = ["tank/0", "tank/1", "tank/later"].map(|name| house.verdict(name).0);
+    assert_eq!(states, [State::None, State::None, State::New]);
 }

@@ -44,6 +44,26 @@ fn write(path: &Path, text: &str, seconds: u64) {
         .unwrap();
 }
 
+#[test]
+fn without_a_target_the_role_runs_where_datasets_can_be_listed() {
+    use gjallarhorn_service::exporter::Exporter as _;
+
+    let folder = tempfile::tempdir().unwrap();
+    let runs = |config| {
+        let config = parse("backup", config).unwrap();
+        crate::BackupExporter::look(&config, folder.path()).is_ok()
+    };
+    assert!(!runs("{}"), "without ZFS");
+    write(&folder.path().join("proc/spl/kstat/zfs/tank/state"), "", 0);
+    assert!(!runs("{}"), "without the device");
+    write(&folder.path().join("dev/zfs"), "", 0);
+    assert!(runs("{}") && runs("coverage: {}"));
+    assert!(!runs("coverage: {datasets: false}"));
+    assert!(runs("coverage: {datasets: false, claims: true}"));
+    fs::remove_dir_all(folder.path().join("proc/spl/kstat/zfs/tank")).unwrap();
+    assert!(!runs("{}"), "without a pool");
+}
+
 const DUMPS: &str = "targets: {dumps: {files: {newest-in: /srv/dumps}, every: 24h, grace: 2h}}";
 
 #[test]

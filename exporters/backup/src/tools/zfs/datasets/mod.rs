@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::fs::File;
+use std::path::Path;
 
 use gjallarhorn_service::{Failure, FailureKind};
 use gjallarhorn_zfs::source::datasets::Datasets;
@@ -45,6 +47,14 @@ impl fmt::Debug for Lister {
 }
 
 impl Lister {
+    /// Whether the machine below `root` has a pool whose datasets may be listed. A pod that is not
+    /// privileged sees the pools, and may not open the device. Blocks.
+    #[expect(clippy::disallowed_methods, reason = "nothing is read")]
+    pub(crate) fn has_pool(root: &Path) -> bool {
+        let pools = Machine::new(root).pools();
+        pools.is_ok_and(|pools| !pools.is_empty()) && File::open(root.join("dev/zfs")).is_ok()
+    }
+
     /// Reads nothing yet. `None` on a machine without ZFS.
     #[must_use]
     pub(crate) fn open(paths: &Paths) -> Option<Lister> {
