@@ -8,8 +8,8 @@ typed:
   milliseconds: {"d": 86400000, "day": 86400000, "days": 86400000, "h": 3600000, "hour": 3600000, "hours": 3600000, "hr": 3600000, "hrs": 3600000, "m": 60000, "min": 60000, "mins": 60000, "minute": 60000, "minutes": 60000, "ms": 1, "s": 1000, "sec": 1000, "second": 1000, "seconds": 1000, "secs": 1000, "w": 604800000, "week": 604800000, "weeks": 604800000, "wk": 604800000, "y": 31536000000, "year": 31536000000, "years": 31536000000, "yr": 31536000000}
 alerts:
   AioExhausted:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: instance
     numbers:
       percent:
@@ -32,7 +32,7 @@ alerts:
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="AioExhausted"}
+        or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}
         and on (job, instance) (host_aio_requests and host_aio_requests_max)
       annotations:
         condition: floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>
@@ -91,20 +91,11 @@ alerts:
           label_replace((gjallarhorn:current{alertname="AppDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="AppDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="AppDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 60, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="AppDown"}
         )
-        and on (namespace, app) (
-          (
-            label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-            or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-            or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)")
-          ) > 0
-          unless on (namespace, app) (
-            resets((label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-            or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-            or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)"))[10m:15s]) > 0
-            and min_over_time((label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-            or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-            or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)"))[3m:15s]) == 0
-          )
+        and on (namespace, app) (gjallarhorn:term:ready_pods > 0)
+        unless on (namespace, app) (
+          resets((gjallarhorn:term:ready_pods)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:ready_pods)[3m:15s]) == 0
+          or resets((gjallarhorn:term:ready_pods)[1h:1m]) >= 3 and avg_over_time((gjallarhorn:term:ready_pods > bool 0)[1h:1m]) < 0.5
+          and min_over_time((gjallarhorn:term:ready_pods)[15m:1m]) == 0
         )
       annotations:
         summary: |-
@@ -272,8 +263,8 @@ alerts:
     - severity: info
       wait: 0
   BackupInFuture:
-    set: optional
-    file: backup
+    set: essential
+    file: backup-upkeep
     host_label: instance
     subject:
       kind: backup
@@ -563,8 +554,8 @@ alerts:
       annotations:
         condition: 100 * backup_last_files / backup_usual_files < <<percent>> or 100 * backup_last_size_bytes / backup_usual_size_bytes < <<percent>>
   BackupSpaceLow:
-    set: optional
-    file: backup
+    set: essential
+    file: backup-upkeep
     host_label: instance
     subject:
       kind: backup
@@ -585,11 +576,11 @@ alerts:
               0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on (job, instance) up)
             )
           )
-          and on (job, instance, target) (gjallarhorn:held{alertname="BackupSpaceLow"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupSpaceLow"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupSpaceLow"} and <<fired>>)),
+          and on (job, instance, target) (gjallarhorn:held{alertname="BackupSpaceLow",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupSpaceLow",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupSpaceLow",alert_group!~".*-optional"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "target"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="BackupSpaceLow"}
+        or gjallarhorn:current{alertname="BackupSpaceLow",alert_group!~".*-optional"}
         and on (job, instance, target) (
           backup_free_bytes
           and on (job, instance, target) max by (job, instance, target) (
@@ -598,8 +589,8 @@ alerts:
           )
         )
   BackupStaleLock:
-    set: optional
-    file: backup
+    set: essential
+    file: backup-upkeep
     host_label: instance
     subject:
       kind: backup
@@ -618,8 +609,8 @@ alerts:
     - severity: warning
       wait: 900
   BackupTakesTooLong:
-    set: optional
-    file: backup
+    set: essential
+    file: backup-upkeep
     host_label: instance
     subject:
       kind: backup
@@ -648,8 +639,8 @@ alerts:
     - severity: warning
       wait: 0
   BackupVerifyOverdue:
-    set: optional
-    file: backup
+    set: essential
+    file: backup-upkeep
     host_label: instance
     subject:
       kind: backup
@@ -676,13 +667,13 @@ alerts:
           "alert_id", "/", "job", "instance", "target", "item"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="BackupVerifyOverdue"}
+        or gjallarhorn:current{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}
         and on (job, instance, target, item) (backup_verified_timestamp_seconds)
       annotations:
         condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>
   BackupWatchedTwice:
-    set: optional
-    file: backup
+    set: essential
+    file: backup-upkeep
     rules:
     - severity: info
       wait: 3600
@@ -693,6 +684,15 @@ alerts:
     rules:
     - severity: warning
       wait: 900
+  BmcUnreadable:
+    set: house
+    file: ipmi
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 900
+      annotations:
+        description: ipmi_exporter runs, but has had no readings from the server's management controller for <<for_words>>.
   CertExpiring:
     set: essential
     file: quorum
@@ -739,8 +739,8 @@ alerts:
           {{ $labels.cluster }}: {{ $labels.file }}
           {{- with $nodes }}{{ if eq (len .) 1 }} on {{ stripPort (first .).Labels.instance }}{{ else }} on {{ len . }} nodes{{ end }}{{ end }} {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value }} days{{ end }}. Renew it
   CertMismatch:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     rules:
     - severity: warning
       wait: 600
@@ -868,14 +868,14 @@ alerts:
         or gjallarhorn:current{alertname="DnsDown"}
         and on () (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
   DomainNotTolerated:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     rules:
     - severity: info
       wait: 900
   DqliteCpuHigh:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: instance
     numbers:
       percent:
@@ -898,7 +898,7 @@ alerts:
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="DqliteCpuHigh"}
+        or gjallarhorn:current{alertname="DqliteCpuHigh",alert_group!~".*-optional"}
         and on (job, instance) (100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < <<percent>>)
       annotations:
         condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>
@@ -922,7 +922,9 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>,
+          floor(sum by (job, instance) (max by (job, instance, controller) (
+            increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
+          ))) > <<errors>>,
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
@@ -933,9 +935,11 @@ alerts:
         and on (job, instance) (
           node_edac_correctable_errors_total
           and on (job, instance) node_edac_correctable_errors_total offset 15m
+          or host_memory_corrected_errors_total
+          and on (job, instance) host_memory_corrected_errors_total offset 15m
         )
       annotations:
-        condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>
+        condition: increase(host_memory_corrected_errors_total[1d]) > <<errors>>
   EccNotReported:
     set: essential
     file: house
@@ -950,21 +954,6 @@ alerts:
     rules:
     - severity: critical
       wait: 0
-      observed: |-
-        label_join(
-          # The fault.
-          sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0,
-          "alert_id", "/", "job", "instance"
-        )
-        # The data that shows health.
-        or (
-          label_replace((gjallarhorn:current{alertname="EccUncorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccUncorrected"} and on (alert_id) (gjallarhorn:alert:open{alertname="EccUncorrected"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600, "alert_state", "clearing", "", "")
-          or on (alert_id) gjallarhorn:current{alertname="EccUncorrected"}
-        )
-        and on (job, instance) (
-          node_edac_uncorrectable_errors_total
-          and on (job, instance) node_edac_uncorrectable_errors_total offset 15m
-        )
   EtcdAlarm:
     set: essential
     file: quorum
@@ -1015,6 +1004,11 @@ alerts:
         # The data that shows health.
         or gjallarhorn:current{alertname="ExporterDown",severity="critical"}
         and on (job, instance) (up{job=~".*gjallarhorn-exporter.*"})
+        unless on (job, instance) (
+          resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s]) > 0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s]) == 0
+          or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m]) >= 3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"} > bool 0)[1h:1m]) < 0.5
+          and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m]) == 0
+        )
       annotations:
         description: |-
           {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
@@ -1030,9 +1024,13 @@ alerts:
           unless on (job, instance)
           gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
           unless on (instance)
-          label_replace(
-            max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
-            "instance", "$1", "node", "(.+)"
+          (
+            label_replace(
+              max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
+              "instance", "$1", "node", "(.+)"
+            )
+            # Each return starts the wait of the cluster's alerts anew.
+            unless on (instance) resets(up{job=~".*gjallarhorn-exporter.*"}[1h]) >= 3
           )
           or
           absent(up{job=~".*gjallarhorn-exporter.*"})
@@ -1047,6 +1045,11 @@ alerts:
         # The data that shows health.
         or gjallarhorn:current{alertname="ExporterDown",severity="warning"}
         and on (job, instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
+        unless on (job, instance) (
+          resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s]) > 0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s]) == 0
+          or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m]) >= 3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"} > bool 0)[1h:1m]) < 0.5
+          and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m]) == 0
+        )
       annotations:
         description: |-
           {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
@@ -1429,7 +1432,10 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= <<reboots>>,
+          max by (job, instance) (
+            resets(host_boot_age_seconds[6h]) and on (instance) rpi_reset_cause{cause="under_voltage"} == 1
+            or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
+          ) >= <<reboots>>,
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
@@ -1441,7 +1447,14 @@ alerts:
           and on (job, instance) node_boot_time_seconds offset 15m
         )
       annotations:
-        condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= <<reboots>>
+        condition: resets(host_boot_age_seconds[1h]) >= <<reboots>>
+  HostRebooted:
+    set: essential
+    file: host-health
+    host_label: instance
+    rules:
+    - severity: info
+      wait: 60
   HostTooHot:
     set: essential
     file: host-health
@@ -1469,6 +1482,7 @@ alerts:
               node_hwmon_temp_celsius
               >= on (job, instance, chip, sensor) group_left ()
               min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>
+              or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - <<degrees_below>>
             )
             # What keeps it firing.
             or on (job, instance, chip) (
@@ -1476,19 +1490,20 @@ alerts:
                 node_hwmon_temp_celsius
                 >= on (job, instance, chip, sensor) group_left ()
                 min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>> - 3
+                or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - <<degrees_below>> - 3
               )
             )
             and on (job, instance, chip) (gjallarhorn:held{alertname="HostTooHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostTooHot"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostTooHot"} and <<fired>>))
           )
-          * on (job, instance, chip) group_left (alert_subject) topk by (job, instance, chip) (1, label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,
+          * on (job, instance, chip) group_left (alert_subject) topk by (job, instance, chip) (1, label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") or 0 * (node_hwmon_temp_celsius or host_chip_temperature_celsius)) ^ 0,
           "alert_id", "/", "job", "instance", "chip"
         )
         # The data that shows health.
         or gjallarhorn:current{alertname="HostTooHot"}
         and on (job, instance, alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") and on (job, instance, chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
-        or gjallarhorn:current{alertname="HostTooHot"} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+        or gjallarhorn:current{alertname="HostTooHot"} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius or host_chip_temperature_celsius)
       annotations:
-        condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>)
+        condition: host_chip_temperature_celsius >= host_chip_temperature_limit_celsius - <<degrees_below>>
   HostUnitFailed:
     set: essential
     file: host-health
@@ -1500,17 +1515,23 @@ alerts:
         label_join(
           # The fault.
           max by (job, instance, name) (
-            node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}
-          ) == 1
+            node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"} == 1
+            or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}
+            or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0) ^ 0
+          )
           # What keeps it firing.
-          or on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1)
+          or on (job, instance, name) (
+            max by (job, instance, name) (gjallarhorn:last{alertname="HostUnitFailed"} and on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
+            or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0))
+          )
           and on (job, instance, name) (gjallarhorn:held{alertname="HostUnitFailed"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostUnitFailed"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostUnitFailed"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "name"
         )
         # The data that shows health.
         or gjallarhorn:current{alertname="HostUnitFailed"}
-        and on (job, instance) node_systemd_unit_state{state="failed"}
-        unless on (job, instance, name) node_systemd_unit_state{state="activating"} == 1
+        and on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
+        unless on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
+        or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0)
   HostnameChanged:
     set: essential
     file: watching
@@ -1519,8 +1540,8 @@ alerts:
     - severity: warning
       wait: 1200
   IdentityBroken:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: instance
     rules:
     - severity: warning
@@ -1545,6 +1566,11 @@ alerts:
         # The data that shows health.
         or gjallarhorn:current{alertname="InternetDown"}
         and on () (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
+        unless on () (
+          resets((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[10m:15s]) > 0 and min_over_time((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[3m:15s]) == 0
+          or resets((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[1h:1m]) >= 3 and avg_over_time((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) > bool 0)[1h:1m]) < 0.5
+          and min_over_time((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[15m:1m]) == 0
+        )
   KubeNodeDown:
     set: house
     file: kubernetes
@@ -1606,8 +1632,8 @@ alerts:
         )
         and on (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"})
   LeaderFlapping:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     numbers:
       elections:
         default: 4.0
@@ -1624,11 +1650,13 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>,
+          floor(max by (cluster) (increase(quorum_leader_changes_total[15m])))
+          - scalar(sum(resets(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[15m])) or vector(0))
+          >= <<elections>>,
           "alert_id", "/", "cluster"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="LeaderFlapping"}
+        or gjallarhorn:current{alertname="LeaderFlapping",alert_group!~".*-optional"}
         and on (cluster) (
           quorum_leader_changes_total
           and on (cluster) quorum_leader_changes_total offset 13m
@@ -1723,7 +1751,7 @@ alerts:
         or gjallarhorn:current{alertname="NodeListMismatch"}
         and on (cluster, node) (quorum_kubernetes_node_matches == 1 unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"})
   NodeMachineIdDuplicate:
-    set: optional
+    set: essential
     file: node
     rules:
     - severity: warning
@@ -1801,19 +1829,19 @@ alerts:
           and on (job, instance) (node_conformity_ok{check="swap_stays_off"} or node_conformity_info unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1)
         )
   NodeSwapWillReturn:
-    set: optional
+    set: essential
     file: node
     host_label: instance
     rules:
     - severity: info
       wait: 3600
   PartialPartition:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: instance
     rules:
     - severity: warning
-      wait: 120
+      wait: 600
       observed: |-
         label_join(
           # The fault.
@@ -1822,11 +1850,11 @@ alerts:
           max by (cluster, peer) (quorum_peer_up) == 1
           # What keeps it firing.
           or on (job, instance, cluster, peer) (quorum_peer_up == 0)
-          and on (job, instance, cluster, peer) (gjallarhorn:held{alertname="PartialPartition"} >= <<for_seconds>> or gjallarhorn:held{alertname="PartialPartition"} and on (alert_id) (gjallarhorn:alert:open{alertname="PartialPartition"} and <<fired>>)),
+          and on (job, instance, cluster, peer) (gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="PartialPartition",alert_group!~".*-optional"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "cluster", "peer"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PartialPartition"}
+        or gjallarhorn:current{alertname="PartialPartition",alert_group!~".*-optional"}
         and on (job, instance, cluster, peer) (quorum_peer_up)
   PiClockBelowRequested:
     set: optional
@@ -1865,7 +1893,7 @@ alerts:
       annotations:
         condition: floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < <<percent>>
   PiFanGone:
-    set: optional
+    set: essential
     file: pi
     host_label: instance
     rules:
@@ -1876,15 +1904,15 @@ alerts:
           # The fault.
           rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
           # What keeps it firing.
-          or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone"} < 23 * 3600)
-          and on (job, instance) (gjallarhorn:held{alertname="PiFanGone"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanGone"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanGone"} and <<fired>>)),
+          or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} < 23 * 3600)
+          and on (job, instance) (gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanGone",alert_group!~".*-optional"} and <<fired>>)),
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PiFanGone"}
+        or gjallarhorn:current{alertname="PiFanGone",alert_group!~".*-optional"}
         and on (job, instance) (rpi_fan_expected == 1)
   PiFanStalled:
-    set: optional
+    set: essential
     file: pi
     host_label: instance
     rules:
@@ -1940,7 +1968,7 @@ alerts:
     - severity: warning
       wait: 0
   PiRtcCellLow:
-    set: optional
+    set: essential
     file: pi
     host_label: instance
     numbers:
@@ -1964,7 +1992,7 @@ alerts:
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PiRtcCellLow"}
+        or gjallarhorn:current{alertname="PiRtcCellLow",alert_group!~".*-optional"}
         and on (job, instance) (rpi_rtc_battery_volts > 0.5)
       annotations:
         condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>
@@ -2187,6 +2215,12 @@ alerts:
     rules:
     - severity: info
       wait: 300
+  PortDown:
+    set: essential
+    file: house
+    rules:
+    - severity: warning
+      wait: 600
   PrometheusNotStoring:
     set: essential
     file: prometheus
@@ -2270,8 +2304,8 @@ alerts:
         )
         and on (cluster) (quorum_failures_tolerable > 0)
   RemovedNodeRunning:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: node
     rules:
     - severity: warning
@@ -2311,8 +2345,8 @@ alerts:
         or gjallarhorn:current{alertname="RoleMissing",severity="warning"}
         and on (job, instance, role) (gjallarhorn_role_active == 1)
   RoleTableDiffers:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: node
     rules:
     - severity: warning
@@ -2473,6 +2507,45 @@ alerts:
     rules:
     - severity: warning
       wait: 900
+  ServerPartFailed:
+    set: house
+    file: ipmi
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 300
+      observed: |-
+        label_join(
+          # The fault.
+          max by (job, instance, id, name, type) (
+            ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+            or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
+          ) > 0
+          unless on (job, instance, id, name) (
+            ipmi_sensor_state{name=~"(?i).*redund.*"}
+            and on (job, instance, type) (max by (job, instance, id, name, type) (
+              ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+              or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
+            ) > 0 unless on (job, instance, id, name) ipmi_sensor_state{name=~"(?i).*redund.*"})
+          )
+          # What keeps it firing.
+          or on (job, instance, id, name) (
+            max by (job, instance, id, name, type) (
+              ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+              or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
+            ) > 0
+          )
+          and on (job, instance, id, name) (gjallarhorn:held{alertname="ServerPartFailed"} >= <<for_seconds>> or gjallarhorn:held{alertname="ServerPartFailed"} and on (alert_id) (gjallarhorn:alert:open{alertname="ServerPartFailed"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "id", "name"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ServerPartFailed"}
+        and on (job, instance, id, name) (
+          max by (job, instance, id, name, type) (
+            ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+            or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
+          )
+        )
   SmartCableErrors:
     set: essential
     file: smart
@@ -2880,14 +2953,14 @@ alerts:
       annotations:
         condition: time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> or gjallarhorn_source_up == 0
   SplitView:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     rules:
     - severity: critical
       wait: 30
   StoreCorrupt:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: instance
     rules:
     - severity: warning
@@ -2985,8 +3058,8 @@ alerts:
           ) > 0
         )
   StoreGap:
-    set: optional
-    file: quorum
+    set: essential
+    file: datastore
     host_label: instance
     rules:
     - severity: warning
@@ -3009,6 +3082,12 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
+  UpsNotProtecting:
+    set: essential
+    file: house
+    rules:
+    - severity: warning
+      wait: 300
   UpsSilent:
     set: essential
     file: house
@@ -3242,9 +3321,11 @@ alerts:
         )
         # The data that shows health.
         or gjallarhorn:current{alertname="WebsiteDown"}
-        and on (target) (
-          gjallarhorn:term:websites
-          unless (gjallarhorn:term:websites == 1 and resets((gjallarhorn:term:websites)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:websites)[3m:15s]) == 0)
+        and on (target) (gjallarhorn:term:websites)
+        unless on (target) (
+          resets((gjallarhorn:term:websites)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:websites)[3m:15s]) == 0
+          or resets((gjallarhorn:term:websites)[1h:1m]) >= 3 and avg_over_time((gjallarhorn:term:websites > bool 0)[1h:1m]) < 0.5
+          and min_over_time((gjallarhorn:term:websites)[15m:1m]) == 0
         )
   ZfsDataErrors:
     set: essential

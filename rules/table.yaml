@@ -22,20 +22,39 @@
 - {name: BackupClaimRecreated, severity: warning, set: essential, file: backup, remembered: true, roles: [backup], metrics: [backup_data_recreated_smaller], labels: [data, instance, type]}
 - {name: BackupPoolUnknown, severity: info, set: essential, file: backup, remembered: true, roles: [backup], metrics: [backup_data_state], labels: [instance, target]}
 - {name: BackupCoverageUnknown, severity: warning, set: essential, file: backup, remembered: true, roles: [backup], metrics: [gjallarhorn_source_state], labels: [instance, source, state]}
+- {name: BackupTakesTooLong, severity: warning, set: essential, file: backup-upkeep, remembered: true, roles: [backup], metrics: [backup_run_deadline_timestamp_seconds, backup_running_since_timestamp_seconds], labels: [instance, item, target]}
+- {name: BackupInFuture, severity: warning, set: essential, file: backup-upkeep, remembered: true, roles: [backup], metrics: [backup_in_future_timestamp_seconds], labels: [instance, item, target]}
+- {name: BackupStaleLock, severity: warning, set: essential, file: backup-upkeep, remembered: true, roles: [backup], metrics: [backup_stale_locks], labels: [instance, target]}
+- {name: BackupSpaceLow, severity: warning, set: essential, file: backup-upkeep, remembered: true, roles: [backup], metrics: [backup_free_bytes], labels: [target]}
+- {name: BackupVerifyOverdue, severity: warning, set: essential, file: backup-upkeep, remembered: true, roles: [backup], metrics: [backup_verified_timestamp_seconds], labels: [target]}
+- {name: BackupWatchedTwice, severity: info, set: essential, file: backup-upkeep, remembered: true, roles: [backup], metrics: [backup_target_info], labels: [kind]}
 - {name: ZfsQuotaNearlyFull, severity: warning, set: essential, file: datasets, remembered: true, roles: [zfs], metrics: [kube_persistentvolumeclaim_info, zfs_dataset_claim_info, zfs_dataset_quota_used_ratio], labels: [dataset, instance, namespace, persistentvolumeclaim]}
 - {name: ZfsDatasetLocked, severity: warning, set: essential, file: datasets, remembered: true, roles: [zfs], metrics: [zfs_pool_expected, zfs_pool_unusable_datasets], labels: [instance, pool]}
 - {name: ZfsDatasetUnmounted, severity: warning, set: essential, file: datasets, remembered: true, roles: [zfs], metrics: [zfs_pool_expected, zfs_pool_unusable_datasets], labels: [instance, pool]}
 - {name: ZfsPoolReadOnly, severity: warning, set: essential, file: datasets, remembered: true, roles: [zfs], metrics: [zfs_pool_expected, zfs_pool_readonly], labels: [instance, pool]}
 - {name: ZfsPoolFillingUp, severity: warning, set: essential, file: datasets, remembered: true, roles: [zfs], metrics: [zfs_pool_available_bytes], labels: [instance, pool]}
-- {name: HostRebootLoop, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_boot_age_seconds, node_boot_time_seconds, node_time_seconds], labels: [instance]}
+- {name: LeaderFlapping, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [microk8s_service_cpu_seconds_total, quorum_leader_changes_total], labels: [cluster]}
+- {name: SplitView, severity: critical, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_leader_info, quorum_leaders_claimed], labels: [cluster]}
+- {name: PartialPartition, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_peer_up], labels: [cluster, instance, node]}
+- {name: RoleTableDiffers, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_peer_table_differs], labels: [cluster, node]}
+- {name: RemovedNodeRunning, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_peer_member, quorum_peer_up], labels: [cluster, node]}
+- {name: DomainNotTolerated, severity: info, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_domain_loss_tolerable, quorum_failure_domains], labels: [cluster]}
+- {name: CertMismatch, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_certificate_info], labels: [cluster]}
+- {name: StoreCorrupt, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_store_corrupt_files], labels: [instance]}
+- {name: StoreGap, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_store_gaps], labels: [instance]}
+- {name: IdentityBroken, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [quorum_identity_ok], labels: [check, instance]}
+- {name: AioExhausted, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [host_aio_requests, host_aio_requests_max], labels: [instance]}
+- {name: DqliteCpuHigh, severity: warning, set: essential, file: datastore, remembered: true, roles: [quorum], metrics: [microk8s_service_cpu_seconds_total], labels: [instance]}
+- {name: HostRebootLoop, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_boot_age_seconds, node_boot_time_seconds, node_time_seconds, rpi_reset_cause], labels: [instance]}
+- {name: HostRebooted, severity: info, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_boot_age_seconds, rpi_reset_cause], labels: [instance]}
 - {name: HostMemoryLow, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_memory_size_bytes, host_memory_usable_bytes, node_memory_MemAvailable_bytes, node_memory_MemTotal_bytes, node_zfs_arc_c_min, node_zfs_arc_size], labels: [instance]}
 - {name: HostOutOfMemory, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_memory_size_bytes, host_memory_usable_bytes, host_oom_kills_total, node_memory_MemAvailable_bytes, node_memory_MemTotal_bytes, node_vmstat_oom_kill, node_zfs_arc_c_min, node_zfs_arc_size], labels: [instance]}
 - {name: HostMemoryLimitReached, severity: info, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_memory_size_bytes, host_memory_usable_bytes, host_oom_kills_total, node_memory_MemAvailable_bytes, node_memory_MemTotal_bytes, node_vmstat_oom_kill, node_zfs_arc_c_min, node_zfs_arc_size], labels: [instance]}
-- {name: EccUncorrected, severity: critical, set: essential, file: host-health, remembered: true, roles: [host], metrics: [node_edac_uncorrectable_errors_total], labels: [instance]}
-- {name: EccCorrected, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [node_edac_correctable_errors_total], labels: [instance]}
-- {name: HostTooHot, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [node_hwmon_temp_celsius, node_hwmon_temp_crit_celsius], labels: [chip, instance]}
-- {name: HostClockNotSynced, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [node_timex_maxerror_seconds, node_timex_sync_status], labels: [instance]}
-- {name: HostUnitFailed, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [node_systemd_unit_state], labels: [instance, name]}
+- {name: EccUncorrected, severity: critical, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_memory_uncorrected_errors_total, node_edac_uncorrectable_errors_total], labels: [instance]}
+- {name: EccCorrected, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_memory_corrected_errors_total, node_edac_correctable_errors_total], labels: [instance]}
+- {name: HostTooHot, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_chip_temperature_celsius, host_chip_temperature_limit_celsius, node_hwmon_temp_celsius, node_hwmon_temp_crit_celsius], labels: [chip, instance]}
+- {name: HostClockNotSynced, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_clock_synchronised, node_timex_maxerror_seconds, node_timex_sync_status], labels: [instance]}
+- {name: HostUnitFailed, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_unit_restarts_total, host_unit_state, node_systemd_unit_state], labels: [instance, name]}
 - {name: HostLinkSlow, severity: warning, set: essential, file: host-health, remembered: true, roles: [host], metrics: [host_network_info, host_network_speed_bytes, link_speeds, node_network_info, node_network_speed_bytes], labels: [device, instance]}
 - {name: HostDiskFull, severity: critical, set: essential, file: hosts, remembered: true, roles: [host], metrics: [host_filesystem_avail_bytes, host_filesystem_size_bytes, node_filesystem_avail_bytes, node_filesystem_readonly, node_filesystem_size_bytes], labels: [device, instance, mountpoint]}
 - {name: HostDiskFilling, severity: warning, set: essential, file: hosts, remembered: true, roles: [host], metrics: [host_filesystem_avail_bytes, host_filesystem_size_bytes, node_filesystem_avail_bytes, node_filesystem_readonly, node_filesystem_size_bytes], labels: [device, instance, mountpoint]}
@@ -48,11 +67,13 @@
 - {name: MainsLost, severity: critical, set: essential, file: house, remembered: true, roles: [house], metrics: [house_ups_battery_charge_ratio, house_ups_status, network_ups_tools_battery_charge, network_ups_tools_ups_status, nut_ups_status], labels: [ups]}
 - {name: UpsBatteryLow, severity: critical, set: essential, file: house, remembered: true, roles: [house], metrics: [house_ups_battery_charge_ratio, house_ups_status, network_ups_tools_battery_charge, network_ups_tools_ups_status, nut_ups_status], labels: [ups]}
 - {name: UpsBatteryOld, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_ups_status, network_ups_tools_ups_status, nut_ups_status], labels: [ups]}
+- {name: UpsNotProtecting, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_ups_status, network_ups_tools_ups_status, nut_ups_status], labels: [ups]}
 - {name: UpsSilent, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_ups_up], labels: [instance, ups]}
 - {name: GatewayDown, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_probe_success, probe_success], labels: []}
 - {name: InternetDown, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_probe_success, probe_success], labels: []}
 - {name: DnsDown, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_probe_success, probe_success], labels: []}
 - {name: WebsiteDown, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_probe_success, probe_success], labels: [target]}
+- {name: PortDown, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_probe_success], labels: [target]}
 - {name: WebsiteCertExpiring, severity: warning, set: essential, file: house, remembered: true, roles: [house], metrics: [house_certificate_expiry_timestamp_seconds, probe_ssl_earliest_cert_expiry], labels: [target]}
 - {name: KubernetesDown, severity: critical, set: essential, file: microk8s, remembered: true, roles: [quorum], metrics: [quorum_api_server_ready, quorum_leader_confirmed, quorum_margin], labels: [cluster]}
 - {name: ApiServerDown, severity: warning, set: essential, file: microk8s, remembered: true, roles: [quorum], metrics: [quorum_api_server_ready, quorum_peer_up], labels: [cluster, node]}
@@ -65,10 +86,15 @@
 - {name: NodeSwapOn, severity: warning, set: essential, file: node, remembered: true, roles: [node], metrics: [node_conformity_ok], labels: [instance]}
 - {name: NodeHostnameMismatch, severity: warning, set: essential, file: node, remembered: true, roles: [node], metrics: [node_conformity_ok], labels: [instance]}
 - {name: NodeMemoryCgroupOff, severity: warning, set: essential, file: node, remembered: true, roles: [node], metrics: [node_conformity_info, node_conformity_ok], labels: [instance]}
+- {name: NodeSwapWillReturn, severity: info, set: essential, file: node, remembered: true, roles: [node], metrics: [node_conformity_ok], labels: [instance]}
+- {name: NodeMachineIdDuplicate, severity: warning, set: essential, file: node, remembered: true, roles: [node], metrics: [node_conformity_info], labels: [machine_id_hash]}
 - {name: PiUnderVoltage, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_throttle_active, rpi_throttle_events_total], labels: [instance]}
-- {name: PiUnderVoltageSinceBoot, severity: info, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_reset_cause, rpi_throttle_events_total, rpi_throttle_occurred_since_boot], labels: [instance]}
+- {name: PiUnderVoltageSinceBoot, severity: info, set: essential, file: pi, remembered: true, roles: [pi], metrics: [host_boot_age_seconds, rpi_reset_cause, rpi_throttle_events_total, rpi_throttle_occurred_since_boot], labels: [instance]}
 - {name: PiThrottled, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_board_info, rpi_temperature_celsius, rpi_throttle_active], labels: [instance]}
 - {name: PiTooHot, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_temperature_celsius, rpi_temperature_limit_celsius, rpi_throttle_active], labels: [instance]}
+- {name: PiFanStalled, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_fan_stalled], labels: [fan, instance]}
+- {name: PiFanGone, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_fan_expected], labels: [instance]}
+- {name: PiRtcCellLow, severity: info, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_rtc_battery_volts], labels: [instance]}
 - {name: PrometheusNotStoring, severity: critical, set: essential, file: prometheus, remembered: false, roles: [], metrics: [up], labels: [cause]}
 - {name: PrometheusNotStoring, severity: warning, set: essential, file: prometheus, remembered: true, roles: [], metrics: [prometheus_tsdb_compactions_failed_total], labels: [instance]}
 - {name: AlertmanagerNotSending, severity: warning, set: essential, file: prometheus, remembered: true, roles: [], metrics: [alertmanager_notifications_failed_total], labels: [instance, integration]}
@@ -133,6 +159,8 @@
 - {name: FluxStuck, severity: warning, set: house, file: gitops, remembered: true, roles: [], metrics: [flux_resource_info, gotk_resource_info], labels: [exported_namespace, name]}
 - {name: ArgoAppStuck, severity: warning, set: house, file: gitops, remembered: true, roles: [], metrics: [argocd_app_info], labels: [name]}
 - {name: SealedSecretFailed, severity: warning, set: house, file: gitops, remembered: true, roles: [], metrics: [sealed_secrets_controller_condition_info], labels: [exported_namespace, name, namespace]}
+- {name: ServerPartFailed, severity: warning, set: house, file: ipmi, remembered: true, roles: [], metrics: [ipmi_fan_speed_state, ipmi_sensor_state], labels: [id, instance, name, type]}
+- {name: BmcUnreadable, severity: warning, set: house, file: ipmi, remembered: true, roles: [], metrics: [ipmi_up], labels: [instance]}
 - {name: KubeNodeDown, severity: warning, set: house, file: kubernetes, remembered: true, roles: [], metrics: [kube_node_spec_unschedulable, kube_node_status_condition], labels: [instance]}
 - {name: KubeNodeEvicting, severity: warning, set: house, file: kubernetes, remembered: true, roles: [], metrics: [kube_node_status_condition], labels: [condition, instance]}
 - {name: AppDown, severity: warning, set: house, file: kubernetes, remembered: true, roles: [], metrics: [kube_daemonset_status_desired_number_scheduled, kube_daemonset_status_number_available, kube_deployment_spec_replicas, kube_deployment_status_replicas_available, kube_statefulset_replicas, kube_statefulset_status_replicas_ready], labels: [app, namespace]}
@@ -145,38 +173,15 @@
 - {name: MinioDriveOffline, severity: warning, set: house, file: stores, remembered: true, roles: [], metrics: [minio_cluster_drive_offline_total, minio_cluster_health_drives_offline_count], labels: [job]}
 - {name: ConfigRejected, severity: warning, set: house, file: watchers, remembered: true, roles: [], metrics: [alertmanager_config_last_reload_successful, prometheus_config_last_reload_successful], labels: [instance, job]}
 - {name: ScrapeFailing, severity: warning, set: house, file: watchers, remembered: true, roles: [], metrics: [up], labels: [instance, job]}
-- {name: BackupTakesTooLong, severity: warning, set: optional, file: backup, remembered: true, roles: [backup], metrics: [backup_run_deadline_timestamp_seconds, backup_running_since_timestamp_seconds], labels: [instance, item, target]}
-- {name: BackupInFuture, severity: warning, set: optional, file: backup, remembered: true, roles: [backup], metrics: [backup_in_future_timestamp_seconds], labels: [instance, item, target]}
-- {name: BackupStaleLock, severity: warning, set: optional, file: backup, remembered: true, roles: [backup], metrics: [backup_stale_locks], labels: [instance, target]}
-- {name: BackupSpaceLow, severity: warning, set: optional, file: backup, remembered: true, roles: [backup], metrics: [backup_free_bytes], labels: [target]}
-- {name: BackupVerifyOverdue, severity: warning, set: optional, file: backup, remembered: true, roles: [backup], metrics: [backup_verified_timestamp_seconds], labels: [target]}
-- {name: BackupWatchedTwice, severity: info, set: optional, file: backup, remembered: true, roles: [backup], metrics: [backup_target_info], labels: [kind]}
 - {name: BackupCopiesMissing, severity: warning, set: optional, file: backup, remembered: true, roles: [backup], metrics: [backup_asset_fresh_copies, backup_asset_needed_copies, backup_asset_needed_offsite_copies, up], labels: [asset, place]}
-- {name: NodeSwapWillReturn, severity: info, set: optional, file: node, remembered: true, roles: [node], metrics: [node_conformity_ok], labels: [instance]}
-- {name: NodeMachineIdDuplicate, severity: warning, set: optional, file: node, remembered: true, roles: [node], metrics: [node_conformity_info], labels: [machine_id_hash]}
 - {name: NodeNotConform, severity: warning, set: optional, file: node, remembered: true, roles: [node], metrics: [node_conformity_ok], labels: [check, instance]}
 - {name: PiClockBelowRequested, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_clock_measured_hertz, rpi_clock_requested_hertz], labels: [instance]}
 - {name: PiHot, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_temperature_celsius], labels: [instance]}
 - {name: PiSoftTempLimit, severity: info, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_board_info, rpi_temperature_celsius, rpi_throttle_active], labels: [instance]}
-- {name: PiFanStalled, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_fan_stalled], labels: [fan, instance]}
-- {name: PiFanGone, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_fan_expected], labels: [instance]}
 - {name: PiSupplyLow, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_supply_volts], labels: [instance]}
 - {name: PiPsuWeak, severity: info, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_psu_max_current_amperes, rpi_usb_max_current_enabled], labels: [instance]}
 - {name: PiResetByPower, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [node_conformity_boot_timestamp_seconds, rpi_reset_cause], labels: [cause, instance]}
-- {name: PiRtcCellLow, severity: info, set: optional, file: pi, remembered: true, roles: [pi], metrics: [rpi_rtc_battery_volts], labels: [instance]}
 - {name: PiSensorLost, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [gjallarhorn_source_up], labels: [instance, source]}
 - {name: PiSamplerStale, severity: warning, set: optional, file: pi, remembered: true, roles: [pi], metrics: [gjallarhorn_source_last_success_timestamp_seconds], labels: [instance]}
 - {name: VoterNotPromoted, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_members_online, quorum_voters_online], labels: [cluster]}
-- {name: LeaderFlapping, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_leader_changes_total], labels: [cluster]}
-- {name: SplitView, severity: critical, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_leader_info, quorum_leaders_claimed], labels: [cluster]}
-- {name: PartialPartition, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_peer_up], labels: [cluster, instance, node]}
-- {name: RoleTableDiffers, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_peer_table_differs], labels: [cluster, node]}
-- {name: RemovedNodeRunning, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_peer_member, quorum_peer_up], labels: [cluster, node]}
-- {name: DomainNotTolerated, severity: info, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_domain_loss_tolerable, quorum_failure_domains], labels: [cluster]}
-- {name: CertMismatch, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_certificate_info], labels: [cluster]}
 - {name: StoreDiskLow, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_store_free_bytes, quorum_store_size_bytes], labels: [instance]}
-- {name: StoreCorrupt, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_store_corrupt_files], labels: [instance]}
-- {name: StoreGap, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_store_gaps], labels: [instance]}
-- {name: IdentityBroken, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [quorum_identity_ok], labels: [check, instance]}
-- {name: AioExhausted, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [host_aio_requests, host_aio_requests_max], labels: [instance]}
-- {name: DqliteCpuHigh, severity: warning, set: optional, file: quorum, remembered: true, roles: [quorum], metrics: [microk8s_service_cpu_seconds_total], labels: [instance]}

@@ -19,9 +19,3 @@
 #     backups:
 #       laptop: {for: 2d, severity: warning}
 #   PiHot: on
-
-## Rules for other exporters: certificates, disks, gitops, kubernetes, stores, watchers, or all.
-# other_exporters: [watchers]
-
-## Whole files of optional alerts: backup, node, pi, quorum, or all.
-# optional: [backup]

@@ -28,12 +28,10 @@ render() { # FOLDER [HELM ARGUMENTS...]
   done
 }
 
-render_house() { # FOLDER: the rules for other exporters.
-  local files
-  files=$(cd rules/house && printf '%s,' *.yaml | sed 's/\.yaml//g; s/,$//')
+render_house() { # FOLDER: the rules for other exporters that are not loaded by default.
   mkdir -p "$1/house"
-  chart --show-only templates/monitoring.yaml --set "monitoring.rules.other_exporters={$files}" |
-    awk -v RS='---\n' '/name: gjallarhorn-rules-house-/ { printf "---\n%s", $0 }' | marked "$1/house/manifests.yaml"
+  chart --show-only templates/monitoring.yaml --set monitoring.rules.other_exporters=all |
+    awk -v RS='---\n' '/name: gjallarhorn-rules-house-(hosts|kubernetes|watchers)/ { printf "---\n%s", $0 }' | marked "$1/house/manifests.yaml"
 }
 
 # microk8s-values.yaml without its header, and without the keys for volumes and retention and their comments.

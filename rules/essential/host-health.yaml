@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-hosts
 
@@ -94,7 +94,10 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3,
+        max by (job, instance) (
+          resets(host_boot_age_seconds[6h]) and on (instance) rpi_reset_cause{cause="under_voltage"} == 1
+          or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
+        ) >= 3,
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -109,6 +112,22 @@ groups:
       alert_group: gjallarhorn-house-hosts
       alertname: HostRebootLoop
       severity: warning
+
+  # HostRebooted, from rules/source/essential/host-health.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        host_boot_age_seconds < 600 unless on (instance) rpi_reset_cause{cause="under_voltage"} == 1,
+        "alert_id", "/", "job", "instance"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="HostRebooted"}
+      and on (job, instance) (host_boot_age_seconds)
+    labels:
+      alert_group: gjallarhorn-house-hosts
+      alertname: HostRebooted
+      severity: info
 
   # HostMemoryLow, from rules/source/essential/host-health.yaml
   - record: gjallarhorn:check
@@ -180,18 +199,12 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0,
+        sum by (job, instance) (max by (job, instance, controller) (node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)) > 0,
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or (
-        label_replace(gjallarhorn:current{alertname="EccUncorrected"} and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600, "alert_state", "clearing", "", "")
-        or on (alert_id) gjallarhorn:current{alertname="EccUncorrected"}
-      )
-      and on (job, instance) (
-        node_edac_uncorrectable_errors_total
-        and on (job, instance) node_edac_uncorrectable_errors_total offset 15m
-      )
+      or gjallarhorn:current{alertname="EccUncorrected"}
+      and on (job, instance) (node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: EccUncorrected
@@ -202,7 +215,9 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10,
+        floor(sum by (job, instance) (max by (job, instance, controller) (
+          increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
+        ))) > 10,
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -213,6 +228,8 @@ groups:
       and on (job, instance) (
         node_edac_correctable_errors_total
         and on (job, instance) node_edac_correctable_errors_total offset 15m
+        or host_memory_corrected_errors_total
+        and on (job, instance) host_memory_corrected_errors_total offset 15m
       )
     labels:
       alert_group: gjallarhorn-house-hosts
@@ -229,6 +246,7 @@ groups:
             node_hwmon_temp_celsius
             >= on (job, instance, chip, sensor) group_left ()
             min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5
+            or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - 5
           )
           # What keeps it firing.
           or on (job, instance, chip) (
@@ -236,17 +254,18 @@ groups:
               node_hwmon_temp_celsius
               >= on (job, instance, chip, sensor) group_left ()
               min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3
+              or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - 5 - 3
             )
           )
           and on (job, instance, chip) gjallarhorn:held{alertname="HostTooHot"} >= 600
         )
-        * on (job, instance, chip) group_left (alert_subject) topk by (job, instance, chip) (1, label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,
+        * on (job, instance, chip) group_left (alert_subject) topk by (job, instance, chip) (1, label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") or 0 * (node_hwmon_temp_celsius or host_chip_temperature_celsius)) ^ 0,
         "alert_id", "/", "job", "instance", "chip"
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="HostTooHot"}
       and on (job, instance, alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") and on (job, instance, chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
-      or gjallarhorn:current{alertname="HostTooHot"} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+      or gjallarhorn:current{alertname="HostTooHot"} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius or host_chip_temperature_celsius)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostTooHot
@@ -257,7 +276,7 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16),
+        max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16 or host_clock_synchronised == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -265,6 +284,7 @@ groups:
       and on (job, instance) (
         node_timex_sync_status == 1
         or node_timex_maxerror_seconds < 16
+        or host_clock_synchronised
       )
     labels:
       alert_group: gjallarhorn-house-hosts
@@ -277,17 +297,23 @@ groups:
       label_join(
         # The fault.
         max by (job, instance, name) (
-          node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}
-        ) == 1
+          node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"} == 1
+          or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}
+          or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0) ^ 0
+        )
         # What keeps it firing.
-        or on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1)
+        or on (job, instance, name) (
+          max by (job, instance, name) (gjallarhorn:last{alertname="HostUnitFailed"} and on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
+          or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0))
+        )
         and on (job, instance, name) gjallarhorn:held{alertname="HostUnitFailed"} >= 600,
         "alert_id", "/", "job", "instance", "name"
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="HostUnitFailed"}
-      and on (job, instance) node_systemd_unit_state{state="failed"}
-      unless on (job, instance, name) node_systemd_unit_state{state="activating"} == 1
+      and on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
+      unless on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
+      or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostUnitFailed
@@ -323,15 +349,15 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"HostLinkSlow"}
+      gjallarhorn:current{alertname=~"HostTooHot"}
+        and on (job, instance) (node_hwmon_temp_celsius or host_chip_temperature_celsius)
+        unless on (job, instance, alert_subject) label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)")
+        unless on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius or host_chip_temperature_celsius)
+      or gjallarhorn:current{alertname=~"HostLinkSlow"}
         and on (job, instance) (node_network_speed_bytes or host_network_info)
         unless on (job, instance, alert_subject) label_replace(node_network_info{device=~"eth.+"} or host_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)")
         unless on (job, instance, device, alert_subject) (node_network_speed_bytes or host_network_info)
         unless on (job, instance, device) (node_network_speed_bytes unless on (job, instance) node_network_info)
-      or gjallarhorn:current{alertname=~"HostTooHot"}
-        and on (job, instance) node_hwmon_temp_celsius
-        unless on (job, instance, alert_subject) label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)")
-        unless on (job, instance, chip, alert_subject) node_hwmon_temp_celsius
       or gjallarhorn:current{alertname=~"HostUnitFailed"}
         and on (job, instance) node_time_seconds
         unless on (job, instance) node_scrape_collector_success{collector="systemd"}
@@ -342,10 +368,10 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-        "alert_key", "\t", "alert_key", "device", "alert_subject"
-      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
@@ -400,6 +426,8 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -477,12 +505,31 @@ groups:
       severity: warning
     annotations:
       action: 'Check the power supply and the cable first. Then read how the last run ended: `sudo journalctl -b -1 -n 50`.'
-      condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3
+      condition: resets(host_boot_age_seconds[1h]) >= 3
       description: A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: repeated reboots alert cleared'
       runbook_url: /runbooks/HostRebootLoop
-      summary: '{{ stripPort $labels.instance }}: rebooted {{ $value }} times within an hour. Check its power supply, then its log'
+      summary: |-
+        {{ stripPort $labels.instance }}: rebooted {{ $value }} times {{ if query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"} == 1` $labels.instance) -}}
+        in six hours, last by a voltage drop. Check its power supply
+        {{- else }}within an hour. Check its power supply, then its log{{ end }}
+
+  # HostRebooted, from rules/source/essential/host-health.yaml
+  - alert: HostRebooted
+    expr: gjallarhorn:alert:value{alertname="HostRebooted"} and gjallarhorn:alert:lasted >= 60
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: info
+    annotations:
+      action: 'Read how the last run ended: `sudo journalctl -b -1 -n 50`.'
+      condition: host_boot_age_seconds < 600 unless on (instance) rpi_reset_cause{cause="under_voltage"} == 1
+      description: An update, a crash or a power cut has restarted this host.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebooted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: reboot alert cleared'
+      runbook_url: /runbooks/HostRebooted
+      summary: '{{ stripPort $labels.instance }}: has rebooted. If nobody did that, read its log'
 
   # HostMemoryLow, from rules/source/essential/host-health.yaml
   - alert: HostMemoryLow
@@ -541,7 +588,7 @@ groups:
       severity: critical
     annotations:
       action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`. Then shut the host down, as the runbook says.'
-      condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0
+      condition: sum by (job, instance) (max by (job, instance, controller) (node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)) > 0
       description: ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: memory error alert cleared'
@@ -557,7 +604,7 @@ groups:
       severity: warning
     annotations:
       action: 'See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return, replace it.'
-      condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10
+      condition: increase(host_memory_corrected_errors_total[1d]) > 10
       description: ECC memory corrected these errors, so no data is wrong yet.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: corrected memory errors alert cleared'
@@ -573,16 +620,16 @@ groups:
       severity: warning
     annotations:
       action: 'Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.'
-      condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5)
+      condition: host_chip_temperature_celsius >= host_chip_temperature_limit_celsius - 5
       description: At its limit the device slows down or switches itself off.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} temperature alert cleared
+        {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }} temperature alert cleared
       runbook_url: /runbooks/HostTooHot
       summary: |-
         {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} at {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust
+        {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }} at {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust
 
   # HostClockNotSynced, from rules/source/essential/host-health.yaml
   - alert: HostClockNotSynced
@@ -593,7 +640,7 @@ groups:
       severity: warning
     annotations:
       action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl set-ntp true`.'
-      condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16)
+      condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16 or host_clock_synchronised == 0)
       description: No time server has set this clock for hours. A clock that is minutes off breaks TLS, logins with codes, and the cluster.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: clock alert cleared'
@@ -609,12 +656,14 @@ groups:
       severity: warning
     annotations:
       action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl start ''{{ $labels.name }}''`.'
-      condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}) == 1
-      description: systemd has given up on this unit. It does not start again by itself.
+      condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3
+      description: |-
+        {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
+        {{- else }}systemd has given up on this unit. It does not start again by itself.{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
-      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} failed and does not run. See systemctl status {{ $labels.name }}'
+      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name }}'
 
   # HostLinkSlow, from rules/source/essential/host-health.yaml
   - alert: HostLinkSlow

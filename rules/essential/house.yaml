@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-house
 
@@ -160,6 +160,26 @@ groups:
       alertname: UpsBatteryOld
       severity: warning
 
+  # UpsNotProtecting, from rules/source/essential/house.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (ups) (
+          3 * (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"})
+          or 2 * (house_ups_status{status="BYPASS"} or network_ups_tools_ups_status{flag="BYPASS"} or nut_ups_status{status="BYPASS"})
+          or house_ups_status{status="OVER"} or network_ups_tools_ups_status{flag="OVER"} or nut_ups_status{status="OVER"}
+        ) > 0,
+        "alert_id", "/", "ups"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="UpsNotProtecting"}
+      and on (ups) (house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+    labels:
+      alert_group: gjallarhorn-house
+      alertname: UpsNotProtecting
+      severity: warning
+
   # UpsSilent, from rules/source/essential/house.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -210,6 +230,11 @@ groups:
       # The data that shows health.
       or gjallarhorn:current{alertname="InternetDown"}
       and on () (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
+      unless on () (
+        resets((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[10m:15s]) > 0 and min_over_time((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[3m:15s]) == 0
+        or resets((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[1h:1m]) >= 3 and avg_over_time((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) > bool 0)[1h:1m]) < 0.5
+        and min_over_time((max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))[15m:1m]) == 0
+      )
     labels:
       alert_group: gjallarhorn-house
       alertname: InternetDown
@@ -251,13 +276,36 @@ groups:
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="WebsiteDown"}
-      and on (target) (
-        gjallarhorn:term:websites
-        unless (gjallarhorn:term:websites == 1 and resets((gjallarhorn:term:websites)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:websites)[3m:15s]) == 0)
+      and on (target) (gjallarhorn:term:websites)
+      unless on (target) (
+        resets((gjallarhorn:term:websites)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:websites)[3m:15s]) == 0
+        or resets((gjallarhorn:term:websites)[1h:1m]) >= 3 and avg_over_time((gjallarhorn:term:websites > bool 0)[1h:1m]) < 0.5
+        and min_over_time((gjallarhorn:term:websites)[15m:1m]) == 0
       )
     labels:
       alert_group: gjallarhorn-house
       alertname: WebsiteDown
+      severity: warning
+
+  # PortDown, from rules/source/essential/house.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (target) (house_probe_success{layer="tcp"}) == 0,
+        "alert_id", "/", "target"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="PortDown"}
+      and on (target) (max by (target) (house_probe_success{layer="tcp"}))
+      unless on (target) (
+        resets((max by (target) (house_probe_success{layer="tcp"}))[10m:15s]) > 0 and min_over_time((max by (target) (house_probe_success{layer="tcp"}))[3m:15s]) == 0
+        or resets((max by (target) (house_probe_success{layer="tcp"}))[1h:1m]) >= 3 and avg_over_time((max by (target) (house_probe_success{layer="tcp"}) > bool 0)[1h:1m]) < 0.5
+        and min_over_time((max by (target) (house_probe_success{layer="tcp"}))[15m:1m]) == 0
+      )
+    labels:
+      alert_group: gjallarhorn-house
+      alertname: PortDown
       severity: warning
 
   # WebsiteCertExpiring, from rules/source/essential/house.yaml
@@ -285,14 +333,18 @@ groups:
       gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}
         and on () (house_probe_success or probe_success or gjallarhorn_build_info and on () present_over_time(house_probe_success[1h]))
         unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
-        unless on (target) gjallarhorn:term:websites
-      or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}
+        unless on (target) (gjallarhorn:term:websites or house_website_login_only)
+      or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld|UpsNotProtecting"}
         and on () (house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on () present_over_time(house_ups_up[1h]))
         unless on (ups) (house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
       or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}
         and on () gjallarhorn_build_info
-        unless on () (house_probe_success{layer!="web"} or up{layer=~"gateway|internet|dns"})
+        unless on () (house_probe_success{layer!~"web|tcp"} or up{layer=~"gateway|internet|dns"})
+        unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
+      or gjallarhorn:current{alertname=~"PortDown"}
+        and on () gjallarhorn_build_info
+        unless on (target) max by (target) (house_probe_success{layer="tcp"})
         unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
       or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}
         and on (job, instance) gjallarhorn_build_info
@@ -301,6 +353,8 @@ groups:
         unless on (job, instance, alert_subject) label_replace(house_filesystem_info, "alert_subject", "$1", "mountpoint", "(.*)")
         unless on (job, instance, device, alert_subject) house_filesystem_errors
         unless on (instance, alert_subject) label_replace(host_filesystem_mounted == 0, "alert_subject", "$1", "mountpoint", "(.*)")
+      or gjallarhorn:current{alertname=~"WebsiteDown"}
+        and on (target) house_website_login_only
     labels:
       alert_group: gjallarhorn-house
       alert_state: removed
@@ -308,10 +362,10 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-        "alert_key", "\t", "alert_key", "device", "alert_subject"
-      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
@@ -366,6 +420,8 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -523,6 +579,25 @@ groups:
       runbook_url: /runbooks/UpsBatteryOld
       summary: '{{ or $labels.ups "UPS" }}: battery is worn out, the next power cut stops everything. Order a new one'
 
+  # UpsNotProtecting, from rules/source/essential/house.yaml
+  - alert: UpsNotProtecting
+    expr: gjallarhorn:alert:value{alertname="UpsNotProtecting"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Read the display of the UPS, and check its load. Shut a server down before you unplug it.
+      condition: house_ups_status{status=~"OFF|BYPASS|OVER"} == 1
+      description: In this state the battery does not supply its devices in a power cut.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsNotProtecting",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ or $labels.ups "UPS" }}: UPS protection alert cleared'
+      runbook_url: /runbooks/UpsNotProtecting
+      summary: |-
+        {{ or $labels.ups "UPS" }}: UPS is {{ if eq $value 3.0 }}switched off and protects nothing. Switch it on
+        {{- else if eq $value 2.0 }}on bypass and protects nothing. Read its display
+        {{- else }}overloaded, a power cut would stop everything. Take a device off it{{ end }}
+
   # UpsSilent, from rules/source/essential/house.yaml
   - alert: UpsSilent
     expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted >= 300
@@ -595,13 +670,32 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See how it fails: `curl -vk https://{{ $labels.target }}`. An error 502 or 503 comes from the ingress: its pod does not run.'
+      action: 'See how it fails: `curl -vkL ''https://{{ $labels.target }}''`. An error 502 or 503 comes from the ingress: its pod does not run.'
       condition: house_probe_success{layer="web"} == 0
       description: It does not answer, or answers with an error.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: website alert cleared'
       runbook_url: /runbooks/WebsiteDown
-      summary: '{{ $labels.target }}: website does not work, internet and DNS do. Check its pod and the ingress'
+      summary: |-
+        {{ $labels.target }}: website {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
+        {{- else }}does not work, internet and DNS do{{ end }}. Check its pod and the ingress
+
+  # PortDown, from rules/source/essential/house.yaml
+  - alert: PortDown
+    expr: gjallarhorn:alert:value{alertname="PortDown"} and gjallarhorn:alert:lasted >= 600
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`.'
+      condition: max by (target) (house_probe_success{layer="tcp"}) == 0
+      description: The device is off or cut off, or its service has stopped.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PortDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      nodes: '{{ stripPort $labels.target }}'
+      over: '{{ $labels.target }}: port alert cleared'
+      runbook_url: /runbooks/PortDown
+      summary: '{{ $labels.target }}: port takes no connections. Check the device and its service'
 
   # WebsiteCertExpiring, from rules/source/essential/house.yaml
   - alert: WebsiteCertExpiring

@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-node
 
@@ -105,9 +105,45 @@ groups:
       alertname: NodeMemoryCgroupOff
       severity: warning
 
+  # NodeSwapWillReturn, from rules/source/essential/node.yaml
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-node"}
+      label_join(
+        # The fault.
+        node_conformity_ok{check="swap_stays_off"} == 0,
+        "alert_id", "/", "job", "instance"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}
+      and on (job, instance) (node_conformity_ok{check="swap_stays_off"})
+    labels:
+      alert_group: gjallarhorn-node
+      alertname: NodeSwapWillReturn
+      severity: info
+
+  # NodeMachineIdDuplicate, from rules/source/essential/node.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1,
+        "alert_id", "/", "machine_id_hash"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}
+      and on () node_conformity_info{machine_id_hash!=""}
+      # A host that is switched off still has its id.
+      unless on (machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) and on (job, instance) up unless on (instance) node_conformity_info{machine_id_hash!=""})
+    labels:
+      alert_group: gjallarhorn-node
+      alertname: NodeMachineIdDuplicate
+      severity: warning
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alertname=~"NodeMachineIdDuplicate"}
+        and on () up unless on (machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) and on (job, instance) up)
+      or gjallarhorn:current{alertname=~"NodeSwapOn|NodeHostnameMismatch|NodeMemoryCgroupOff|NodeSwapWillReturn"}
         and on (job, instance) node_conformity_info
         unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1
     labels:
@@ -117,10 +153,10 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-node",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-node",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-        "alert_key", "\t", "alert_key", "device", "alert_subject"
-      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-node",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
@@ -175,6 +211,8 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -297,10 +335,47 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`. Then reboot one node at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
+      action: Add `cgroup_enable=memory cgroup_memory=1` to the kernel's command line, as the runbook says. Then reboot one node at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
       condition: node_conformity_ok{check="cgroup_memory"} == 0
       description: Without it the kubelet may not start, and one pod can use all the memory of the node.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMemoryCgroupOff",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: memory cgroup alert cleared'
       runbook_url: /runbooks/NodeMemoryCgroupOff
       summary: '{{ stripPort $labels.instance }}: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory'
+
+  # NodeSwapWillReturn, from rules/source/essential/node.yaml
+  - alert: NodeSwapWillReturn
+    expr: gjallarhorn:alert:value{alertname="NodeSwapWillReturn",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 3600
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: info
+    annotations:
+      action: 'See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.'
+      condition: node_conformity_ok{check="swap_stays_off"} == 0
+      description: Swap is off now, but something on this host turns it on at boot.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: swap after reboot alert cleared'
+      runbook_url: /runbooks/NodeSwapWillReturn
+      summary: |-
+        {{ $by := query (printf `node_conformity_swap_at_boot{instance=%q} == 1` $labels.instance) | sortByLabel "by" -}}
+        {{ stripPort $labels.instance }}: swap will be on again after a reboot
+        {{- with $by }} (turned on by {{ reReplaceAll "_" "-" (first .).Labels.by }}){{ end }}. Disable it first
+
+  # NodeMachineIdDuplicate, from rules/source/essential/node.yaml
+  - alert: NodeMachineIdDuplicate
+    expr: gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 900
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Give all but one a new machine-id, one host at a time. The runbook has the steps.
+      condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1
+      description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: 'machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared'
+      runbook_url: /runbooks/NodeMachineIdDuplicate
+      summary: |-
+        {{ $twins := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" -}}
+        {{ range $i, $twin := $twins }}{{ if $i }}+{{ end }}{{ stripPort $twin.Labels.instance }}{{ end }}: {{ $value }} hosts have the same machine-id. Give each its own

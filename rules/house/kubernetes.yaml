@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-kubernetes
 
@@ -42,6 +42,12 @@ groups:
       + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-kubernetes
+
+  - record: gjallarhorn:term:ready_pods
+    expr: |-
+      label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
+      or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
+      or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)")
 
   # KubeNodeDown, from rules/source/house/kubernetes.yaml
   - record: gjallarhorn:check
@@ -109,20 +115,11 @@ groups:
         label_replace(gjallarhorn:current{alertname="AppDown"} >= 900 and on (alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 60, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="AppDown"}
       )
-      and on (namespace, app) (
-        (
-          label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-          or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-          or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)")
-        ) > 0
-        unless on (namespace, app) (
-          resets((label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-          or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-          or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)"))[10m:15s]) > 0
-          and min_over_time((label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-          or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-          or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)"))[3m:15s]) == 0
-        )
+      and on (namespace, app) (gjallarhorn:term:ready_pods > 0)
+      unless on (namespace, app) (
+        resets((gjallarhorn:term:ready_pods)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:ready_pods)[3m:15s]) == 0
+        or resets((gjallarhorn:term:ready_pods)[1h:1m]) >= 3 and avg_over_time((gjallarhorn:term:ready_pods > bool 0)[1h:1m]) < 0.5
+        and min_over_time((gjallarhorn:term:ready_pods)[15m:1m]) == 0
       )
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -292,10 +289,10 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-        "alert_key", "\t", "alert_key", "device", "alert_subject"
-      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
@@ -350,6 +347,8 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open

@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-optional"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-backup-optional
 
@@ -43,136 +43,6 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-optional
 
-  # BackupTakesTooLong, from rules/source/optional/backup.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        time() - backup_running_since_timestamp_seconds
-        and backup_run_deadline_timestamp_seconds < time(),
-        "alert_id", "/", "job", "instance", "target", "item"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="BackupTakesTooLong"}
-      and on (job, instance, target, item) (
-        backup_last_success_timestamp_seconds
-        unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
-        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-        unless on (job, instance, target, item) (backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds)
-      )
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupTakesTooLong
-      severity: warning
-
-  # BackupInFuture, from rules/source/optional/backup.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        backup_in_future_timestamp_seconds - time() > 0,
-        "alert_id", "/", "job", "instance", "target", "item"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="BackupInFuture"}
-      and on (job, instance, target, item) (
-        backup_in_future_timestamp_seconds
-        or backup_last_success_timestamp_seconds
-        unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
-        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      )
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupInFuture
-      severity: warning
-
-  # BackupStaleLock, from rules/source/optional/backup.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        backup_stale_locks > 0,
-        "alert_id", "/", "job", "instance", "target"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="BackupStaleLock"}
-      and on (job, instance, target) (backup_stale_locks)
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupStaleLock
-      severity: warning
-
-  # BackupSpaceLow, from rules/source/optional/backup.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        backup_free_bytes
-        < on (job, instance, target) group_left ()
-        0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
-        # What keeps it firing.
-        or on (job, instance, target) (
-          backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (
-            last_over_time(backup_free_bytes[1h] offset 7d) or on (job, instance, target)
-            0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on (job, instance) up)
-          )
-        )
-        and on (job, instance, target) gjallarhorn:held{alertname="BackupSpaceLow"} >= 21600,
-        "alert_id", "/", "job", "instance", "target"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="BackupSpaceLow"}
-      and on (job, instance, target) (
-        backup_free_bytes
-        and on (job, instance, target) max by (job, instance, target) (
-          last_over_time(backup_free_bytes[1h] offset 7d) or on (job, instance, target)
-          0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on (job, instance) up)
-        )
-      )
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupSpaceLow
-      severity: warning
-
-  # BackupVerifyOverdue, from rules/source/optional/backup.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35,
-        "alert_id", "/", "job", "instance", "target", "item"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="BackupVerifyOverdue"}
-      and on (job, instance, target, item) (backup_verified_timestamp_seconds)
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupVerifyOverdue
-      severity: warning
-
-  # BackupWatchedTwice, from rules/source/optional/backup.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        count by (kind, location) (
-          group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})
-        ) > 1,
-        "alert_id", "/", "kind", "location"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="BackupWatchedTwice"}
-      and on (kind, location) backup_target_info
-      # An exporter that does not answer still has its target.
-      unless on (kind, location) (
-        last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])
-        and on (job, instance) up unless on (job, instance) gjallarhorn_build_info
-      )
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupWatchedTwice
-      severity: info
-
   # BackupCopiesMissing, from rules/source/optional/backup.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -205,22 +75,9 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"BackupCopiesMissing"}
+      gjallarhorn:current{alert_group="gjallarhorn-backup-optional"}
         and on () backup_target_info unless on (asset) backup_asset_needed_copies
         unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
-      or gjallarhorn:current{alertname=~"BackupWatchedTwice"}
-        and on () gjallarhorn_build_info unless on (kind, location) backup_target_info
-        unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"}
-        and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info
-        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}
-        and on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}
-        and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: removed
@@ -228,10 +85,10 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-        "alert_key", "\t", "alert_key", "device", "alert_subject"
-      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
@@ -286,6 +143,8 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -353,119 +212,6 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup-optional
-
-  # BackupTakesTooLong, from rules/source/optional/backup.yaml
-  - alert: BackupTakesTooLong
-    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'Look whether it still reads or writes: `systemctl status UNIT`, `sudo iotop -o`. If it does not, stop it and start it again.'
-      condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time()
-      description: The next backup cannot start, or runs beside this one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}long backup run alert cleared'
-      runbook_url: /runbooks/BackupTakesTooLong
-      summary: |-
-        {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
-        {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
-        {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
-        {{ $labels.target }}: backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} running for {{ template "span" $value }}
-        {{- range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }}, usually {{ template "span" .Value }}{{ end }}. Is it stuck?
-
-  # BackupInFuture, from rules/source/optional/backup.yaml
-  - alert: BackupInFuture
-    expr: gjallarhorn:alert:value{alertname="BackupInFuture"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the backup with the wrong time, as the runbook says.
-      condition: backup_in_future_timestamp_seconds - time() > 0
-      description: It does not count before its time has come, so the backup may be reported as overdue.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}backup in the future alert cleared'
-      runbook_url: /runbooks/BackupInFuture
-      summary: |-
-        {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
-        {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
-        {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
-        {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} is dated {{ template "span" $value }} ahead. Check the clocks
-
-  # BackupStaleLock, from rules/source/optional/backup.yaml
-  - alert: BackupStaleLock
-    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"} and gjallarhorn:alert:lasted >= 3600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: |-
-        {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        Start the replication again. If it refuses to resume, the runbook has the steps.
-        {{- else -}}
-        Check that no job still runs, then remove the stale locks. The runbook has the command.{{ end }}
-      condition: backup_stale_locks > 0
-      description: A run was interrupted and did not clean up.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.target }}: stale lock alert cleared'
-      runbook_url: /runbooks/BackupStaleLock
-      summary: |-
-        {{ $labels.target }}: {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
-        {{ $value }} interrupted zfs receive, the next replication may fail. Resume or abort it
-        {{- else -}}
-        {{ $value }} stale {{ if eq $value 1.0 }}lock stops{{ else }}locks stop{{ end }} the next backup or its clean-up. Unlock the repository{{ end }}
-
-  # BackupSpaceLow, from rules/source/optional/backup.yaml
-  - alert: BackupSpaceLow
-    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"} and gjallarhorn:alert:lasted >= 21600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: See what uses the space, then add a disk, or delete old backups as the runbook says.
-      condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
-      description: The backups stop when the disk is full.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.target }}: low backup space alert cleared'
-      runbook_url: /runbooks/BackupSpaceLow
-      summary: '{{ $labels.target }}: {{ humanize1024 $value }}B left for backups, full within a week at this rate. Make room'
-
-  # BackupVerifyOverdue, from rules/source/optional/backup.yaml
-  - alert: BackupVerifyOverdue
-    expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue"}
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
-      condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
-      description: Damaged backups look good until somebody reads them.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.target }}: overdue verification alert cleared'
-      runbook_url: /runbooks/BackupVerifyOverdue
-      summary: '{{ $labels.target }}: backups were last verified {{ $value }} days ago. Verify them again'
-
-  # BackupWatchedTwice, from rules/source/optional/backup.yaml
-  - alert: BackupWatchedTwice
-    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted >= 3600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: info
-    annotations:
-      action: Ask Prometheus for `backup_target_info{kind="{{ $labels.kind }}"}` to see which they are. Remove the target from `/etc/gjallarhorn/exporter.yaml` on all but one.
-      condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1
-      description: Each of these exporters watches the backups of the whole cluster.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.kind }}: watched twice alert cleared'
-      runbook_url: /runbooks/BackupWatchedTwice
-      summary: '{{ $labels.kind }}: {{ $value }} exporters report the same backups, so each alert is sent {{ $value }} times. Keep one'
 
   # BackupCopiesMissing, from rules/source/optional/backup.yaml
   - alert: BackupCopiesMissing

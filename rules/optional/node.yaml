@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node-optional"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-node-optional
 
@@ -43,40 +43,6 @@ groups:
     labels:
       alert_group: gjallarhorn-node-optional
 
-  # NodeSwapWillReturn, from rules/source/optional/node.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        node_conformity_ok{check="swap_stays_off"} == 0,
-        "alert_id", "/", "job", "instance"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="NodeSwapWillReturn"}
-      and on (job, instance) (node_conformity_ok{check="swap_stays_off"})
-    labels:
-      alert_group: gjallarhorn-node-optional
-      alertname: NodeSwapWillReturn
-      severity: info
-
-  # NodeMachineIdDuplicate, from rules/source/optional/node.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1,
-        "alert_id", "/", "machine_id_hash"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="NodeMachineIdDuplicate"}
-      and on () node_conformity_info{machine_id_hash!=""}
-      # A host that is switched off still has its id.
-      unless on (machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) and on (job, instance) up unless on (instance) node_conformity_info{machine_id_hash!=""})
-    labels:
-      alert_group: gjallarhorn-node-optional
-      alertname: NodeMachineIdDuplicate
-      severity: warning
-
   # NodeNotConform, from rules/source/optional/node.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -95,9 +61,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"NodeMachineIdDuplicate"}
-        and on () up unless on (machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) and on (job, instance) up)
-      or gjallarhorn:current{alertname=~"NodeSwapWillReturn|NodeNotConform"}
+      gjallarhorn:current{alert_group="gjallarhorn-node-optional"}
         and on (job, instance) node_conformity_info
         unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1
     labels:
@@ -107,10 +71,10 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-node-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-node-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-        "alert_key", "\t", "alert_key", "device", "alert_subject"
-      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-node-optional",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
@@ -165,6 +129,8 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node-optional",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node-optional",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node-optional",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -233,43 +199,6 @@ groups:
     labels:
       alert_group: gjallarhorn-node-optional
 
-  # NodeSwapWillReturn, from rules/source/optional/node.yaml
-  - alert: NodeSwapWillReturn
-    expr: gjallarhorn:alert:value{alertname="NodeSwapWillReturn"} and gjallarhorn:alert:lasted >= 3600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: info
-    annotations:
-      action: 'See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.'
-      condition: node_conformity_ok{check="swap_stays_off"} == 0
-      description: Swap is off now, but something on this host turns it on at boot.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: swap after reboot alert cleared'
-      runbook_url: /runbooks/NodeSwapWillReturn
-      summary: |-
-        {{ $by := query (printf `node_conformity_swap_at_boot{instance=%q} == 1` $labels.instance) | sortByLabel "by" -}}
-        {{ stripPort $labels.instance }}: swap will be on again after a reboot
-        {{- with $by }} (turned on by {{ reReplaceAll "_" "-" (first .).Labels.by }}){{ end }}. Disable it first
-
-  # NodeMachineIdDuplicate, from rules/source/optional/node.yaml
-  - alert: NodeMachineIdDuplicate
-    expr: gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate"} and gjallarhorn:alert:lasted >= 900
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Give all but one a new machine-id, one host at a time. The runbook has the steps.
-      condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1
-      description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: 'machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared'
-      runbook_url: /runbooks/NodeMachineIdDuplicate
-      summary: |-
-        {{ $twins := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" -}}
-        {{ range $i, $twin := $twins }}{{ if $i }}+{{ end }}{{ stripPort $twin.Labels.instance }}{{ end }}: {{ $value }} hosts have the same machine-id. Give each its own
-
   # NodeNotConform, from rules/source/optional/node.yaml
   - alert: NodeNotConform
     expr: gjallarhorn:alert:value{alertname="NodeNotConform"} and gjallarhorn:alert:lasted >= 900
@@ -278,7 +207,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: '{{ if eq $labels.check "cgroup_memory" }}Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot as the runbook says.{{ else }}Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of 4 KiB. Then reboot as the runbook says.{{ end }}'
+      action: '{{ if eq $labels.check "cgroup_memory" }}Add `cgroup_enable=memory` to the kernel''s command line, then reboot, as the runbook says.{{ else }}Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of 4 KiB. Then reboot as the runbook says.{{ end }}'
       condition: node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0
       description: The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotConform",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi-optional"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-pi-optional
 
@@ -105,41 +105,6 @@ groups:
       alertname: PiSoftTempLimit
       severity: info
 
-  # PiFanStalled, from rules/source/optional/pi.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        rpi_fan_stalled == 1,
-        "alert_id", "/", "job", "instance", "fan"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="PiFanStalled"}
-      and on (job, instance, fan) (rpi_fan_stalled)
-    labels:
-      alert_group: gjallarhorn-pi-optional
-      alertname: PiFanStalled
-      severity: warning
-
-  # PiFanGone, from rules/source/optional/pi.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
-        # What keeps it firing.
-        or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone"} < 23 * 3600)
-        and on (job, instance) gjallarhorn:held{alertname="PiFanGone"} >= 900,
-        "alert_id", "/", "job", "instance"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="PiFanGone"}
-      and on (job, instance) (rpi_fan_expected == 1)
-    labels:
-      alert_group: gjallarhorn-pi-optional
-      alertname: PiFanGone
-      severity: warning
-
   # PiSupplyLow, from rules/source/optional/pi.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -193,22 +158,6 @@ groups:
       alertname: PiResetByPower
       severity: warning
 
-  # PiRtcCellLow, from rules/source/optional/pi.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4,
-        "alert_id", "/", "job", "instance"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="PiRtcCellLow"}
-      and on (job, instance) (rpi_rtc_battery_volts > 0.5)
-    labels:
-      alert_group: gjallarhorn-pi-optional
-      alertname: PiRtcCellLow
-      severity: info
-
   # PiSensorLost, from rules/source/optional/pi.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -251,13 +200,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"PiFanGone"}
-        and on (job, instance) (rpi_fan_expected == 0)
-      or gjallarhorn:current{alertname=~"PiFanStalled"}
-        and on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
-      or gjallarhorn:current{alertname=~"PiRtcCellLow"}
-        and on (job, instance) (rpi_rtc_battery_volts <= 0.5)
-      or gjallarhorn:current{alert_group="gjallarhorn-pi-optional"}
+      gjallarhorn:current{alert_group="gjallarhorn-pi-optional"}
         and on (job, instance) gjallarhorn_build_info unless on (job, instance) gjallarhorn_role_expected{role="pi"} == 1
       or gjallarhorn:current{alertname=~"PiSensorLost"}
         and on (job, instance, role, source) (gjallarhorn_source_up{role="pi"} == 0)
@@ -268,10 +211,10 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-        "alert_key", "\t", "alert_key", "device", "alert_subject"
-      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
@@ -326,6 +269,8 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -442,38 +387,6 @@ groups:
       runbook_url: /runbooks/PiSoftTempLimit
       summary: '{{ stripPort $labels.instance }}: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the board'
 
-  # PiFanStalled, from rules/source/optional/pi.yaml
-  - alert: PiFanStalled
-    expr: gjallarhorn:alert:value{alertname="PiFanStalled"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Look at the fan. If it does not spin, check its plug and whether something blocks it.
-      condition: rpi_fan_stalled == 1
-      description: The fan is switched on but does not turn, so the CPU may overheat.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared'
-      runbook_url: /runbooks/PiFanStalled
-      summary: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning. Check its plug'
-
-  # PiFanGone, from rules/source/optional/pi.yaml
-  - alert: PiFanGone
-    expr: gjallarhorn:alert:value{alertname="PiFanGone"} and gjallarhorn:alert:lasted >= 900
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.'
-      condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
-      description: This board had a fan within the last day and has now booted without it.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: missing fan alert cleared'
-      runbook_url: /runbooks/PiFanGone
-      summary: '{{ stripPort $labels.instance }}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot'
-
   # PiSupplyLow, from rules/source/optional/pi.yaml
   - alert: PiSupplyLow
     expr: gjallarhorn:alert:value{alertname="PiSupplyLow"} and gjallarhorn:alert:lasted >= 600
@@ -521,22 +434,6 @@ groups:
       over: '{{ stripPort $labels.instance }}: reset alert cleared'
       runbook_url: /runbooks/PiResetByPower
       summary: '{{ stripPort $labels.instance }}: reset by {{ reReplaceAll "_" "-" $labels.cause }}. {{ if eq $labels.cause "over_temperature" }}Check fan and dust{{ else }}Check cable and power supply{{ end }}'
-
-  # PiRtcCellLow, from rules/source/optional/pi.yaml
-  - alert: PiRtcCellLow
-    expr: gjallarhorn:alert:value{alertname="PiRtcCellLow"} and gjallarhorn:alert:lasted >= 3600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: info
-    annotations:
-      action: Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
-      condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
-      description: The battery that keeps the clock running while the board is off is almost empty.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: clock battery alert cleared'
-      runbook_url: /runbooks/PiRtcCellLow
-      summary: '{{ stripPort $labels.instance }}: clock battery at {{ printf "%.1f" $value }} V, the time is lost without power. Replace it'
 
   # PiSensorLost, from rules/source/optional/pi.yaml
   - alert: PiSensorLost

@@ -1,6 +1,6 @@
 # The opt-in rules for backups: fires, keeps still, exact words. `promtool test rules rules/tests/*.yaml`
 # The clock starts at 1970-01-01 00:00: a backup that started at 3600 started an hour later.
-rule_files: [../optional/backup.yaml]
+rule_files: [../essential/backup-upkeep.yaml, ../optional/backup.yaml]
 evaluation_interval: 15m
 
 tests:

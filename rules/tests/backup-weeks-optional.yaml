@@ -1,5 +1,5 @@
 # Space and verification over weeks, evaluated once an hour. `promtool test rules rules/tests/*.yaml`
-rule_files: [../optional/backup.yaml]
+rule_files: [../essential/backup-upkeep.yaml]
 evaluation_interval: 1h
 
 tests:

@@ -1,5 +1,5 @@
 # Alerts that end after days, without data that shows health. `promtool test rules rules/tests/*.yaml`
-rule_files: [../optional/pi.yaml]
+rule_files: [../essential/pi.yaml, ../optional/pi.yaml]
 evaluation_interval: 4h
 
 tests:

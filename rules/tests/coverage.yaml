@@ -29,7 +29,7 @@ tests:
               summary: "odin: claim media/jellyfin has no backup, Velero skips hostPath volumes"
               over: "odin: claim media/jellyfin, backup alert cleared"
               action: &missing_action >-
-                Add it to a backup. If it needs none, the runbook says how to mark it.
+                If a backup that is not watched here has it, name it in `elsewhere`, as the runbook says. Otherwise add it to a backup.
               description: &missing_description >-
                 This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes,
                 the default storage of MicroK8s. You are told only once.
@@ -47,7 +47,7 @@ tests:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: tank, data: tank/mail, reason: same-pool, state: none, type: dataset}
             exp_annotations:
               evidence: "fault 1800 1800 BackupMissing/info/gjallarhorn-exporter/odin/dataset/tank/mail\ninterval 900"
-              summary: "odin: dataset tank/mail has no backup, its copies are on the same pool"
+              summary: "odin: no backup is known here for dataset tank/mail"
               over: "odin: dataset tank/mail, backup alert cleared"
               action: *missing_action
               description: *missing_description

@@ -99,7 +99,7 @@ tests:
                 description: >-
                   A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can
                   damage its disk.
-                condition: 'max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3'
+                condition: 'resets(host_boot_age_seconds[1h]) >= 3'
                 runbook_url: "/runbooks/HostRebootLoop"
       - {alertname: HostRebootLoop, eval_time: 1h30m, exp_alerts: []}
 
@@ -247,7 +247,7 @@ tests:
                 description: >-
                   No time server has set this clock for hours. A clock that is minutes off breaks TLS,
                   logins with codes, and the cluster.
-                condition: 'max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16)'
+                condition: 'max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16 or host_clock_synchronised == 0)'
                 runbook_url: "/runbooks/HostClockNotSynced"
 
   - name: a service fails
@@ -258,7 +258,7 @@ tests:
       # It fails on healthy hosts. And a timer, which only starts others.
       - {series: 'node_systemd_unit_state{job="node",instance="odin:9100",name="fwupd-refresh.service",state="failed",type="simple"}', values: 1x60}
       - {series: 'node_systemd_unit_state{job="node",instance="odin:9100",name="systemd-networkd-wait-online.service",state="failed",type="simple"}', values: 1x60}
-      - {series: 'node_systemd_unit_state{job="node",instance="odin:9100",name="backup.timer",state="failed",type="simple"}', values: 1x60}
+      - {series: 'node_systemd_unit_state{job="node",instance="odin:9100",name="run-u12.service",state="failed",type="simple"}', values: 1x60}
     alert_rule_test:
       - {alertname: HostUnitFailed, eval_time: 14m, exp_alerts: []}
       - alertname: HostUnitFailed
@@ -273,5 +273,5 @@ tests:
                 action: >-
                   Read why: `sudo journalctl -u 'nfs-server.service' -n 50`. Then start it: `sudo systemctl start 'nfs-server.service'`.
                 description: "systemd has given up on this unit. It does not start again by itself."
-                condition: 'max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}) == 1'
+                condition: 'host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3'
                 runbook_url: "/runbooks/HostUnitFailed"

@@ -148,7 +148,7 @@ tests:
               summary: "pi-2: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory"
               over: "pi-2: memory cgroup alert cleared"
               action: >-
-                Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`. Then reboot one node
+                Add `cgroup_enable=memory cgroup_memory=1` to the kernel's command line, as the runbook says. Then reboot one node
                 at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
               description: Without it the kubelet may not start, and one pod can use all the memory of the node.
               condition: 'node_conformity_ok{check="cgroup_memory"} == 0'

@@ -1,5 +1,5 @@
 # The opt-in rules for any host: fires, keeps still, exact words. `promtool test rules rules/tests/*.yaml`
-rule_files: [../optional/node.yaml]
+rule_files: [../essential/node.yaml, ../optional/node.yaml]
 evaluation_interval: 1m
 
 tests:
@@ -107,7 +107,7 @@ tests:
               summary: "pi-2: memory cgroup is off, memory limits of pods have no effect. Add cgroup_enable=memory"
               over: "pi-2: cgroup memory alert cleared"
               action: >-
-                Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot as the runbook says.
+                Add `cgroup_enable=memory` to the kernel's command line, then reboot, as the runbook says.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
               condition: 'node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0'

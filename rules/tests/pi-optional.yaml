@@ -1,5 +1,5 @@
 # The opt-in rules for a Pi: fires, keeps still, exact words. `promtool test rules rules/tests/*.yaml`
-rule_files: [../optional/pi.yaml]
+rule_files: [../essential/pi.yaml, ../optional/pi.yaml]
 evaluation_interval: 1m
 
 tests:

@@ -1,5 +1,5 @@
 # The opt-in rules for a cluster: fires, keeps still, exact words. `promtool test rules rules/tests/*.yaml`
-rule_files: [../optional/quorum.yaml]
+rule_files: [../essential/datastore.yaml, ../optional/quorum.yaml]
 evaluation_interval: 1m
 
 tests:
@@ -114,13 +114,13 @@ tests:
       - series: quorum_peer_up{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",peer="10.0.0.4:19001",node="pi-4"}
         values: 0x20
     alert_rule_test:
-      - {alertname: PartialPartition, eval_time: 1m, exp_alerts: []}
+      - {alertname: PartialPartition, eval_time: 9m, exp_alerts: []}
       - alertname: PartialPartition
-        eval_time: 3m
+        eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite, node: pi-2, peer: "10.0.0.2:19001"}
             exp_annotations:
-              evidence: "fault 180 180 PartialPartition/warning/gjallarhorn-exporter/pi-1/microk8s/10.0.0.2:19001\ninterval 60"
+              evidence: "fault 660 660 PartialPartition/warning/gjallarhorn-exporter/pi-1/microk8s/10.0.0.2:19001\ninterval 60"
               summary: "microk8s: pi-1 cannot reach pi-2, other nodes can. Check firewall and route"
               over: "microk8s: pi-1 to pi-2, connection alert cleared"
               action: >-
@@ -128,6 +128,18 @@ tests:
               description: "The connection between two members is blocked. The cluster may stop when the leader changes."
               condition: 'quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up) == 1'
               runbook_url: /runbooks/PartialPartition
+
+  - name: an upgrade restarts five nodes, and each was the leader
+    interval: 1m
+    input_series:
+      - {series: 'quorum_leader_changes_total{job="e",instance="pi-1",cluster="microk8s"}', values: 0x4 1 1 2 2 3 3 4 4 5x9}
+      - {series: 'microk8s_service_cpu_seconds_total{job="e",instance="pi-1",service="k8s-dqlite"}', values: 9x4 1x17}
+      - {series: 'microk8s_service_cpu_seconds_total{job="e",instance="pi-2",service="k8s-dqlite"}', values: 9x6 1x15}
+      - {series: 'microk8s_service_cpu_seconds_total{job="e",instance="pi-3",service="k8s-dqlite"}', values: 9x8 1x13}
+      - {series: 'microk8s_service_cpu_seconds_total{job="e",instance="pi-4",service="k8s-dqlite"}', values: 9x10 1x11}
+      - {series: 'microk8s_service_cpu_seconds_total{job="e",instance="pi-5",service="k8s-dqlite"}', values: 9x12 1x9}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS[22m])', eval_time: 22m, exp_samples: []}
 
   - name: another list of members
     interval: 1m

@@ -358,12 +358,10 @@ tests:
           - exp_labels: {severity: warning, job: e, instance: ui, role: pi, source: gencmd}
             exp_annotations:
               evidence: "fault 1500 1500 SourceStale/warning/e/ui/pi/gencmd\ninterval 15"
-              summary: "ui: the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule"
+              summary: "ui: the exporter may not ask the firmware, throttling is not monitored. Add a udev rule"
               over: "ui: pi gencmd, missing data alert cleared"
               action: >-
-                With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host: `echo 'KERNEL=="vcio", GROUP="video",
-                MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger
-                --name-match=vcio`.
+                With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `gjallarhorn-exporter explain pi`.
               description: "The exporter cannot read gencmd. Old metrics are dropped, and alerts that need them cannot fire."
               condition: 'time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0'
               runbook_url: /runbooks/SourceStale

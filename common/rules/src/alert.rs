@@ -175,7 +175,10 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         .iter()
         .map(|label| format!(", \"{label}\""))
         .collect();
-    let healthy = matched(&names.fill(healthy)?, identity);
+    let mut healthy = matched(&names.fill(healthy)?, identity);
+    if let Some(answers) = &alert.answers {
+        healthy += &format!("\nunless on ({labels}) {}", unsteady(&names.fill(answers)?));
+    }
     let expr = format!(
         "label_join(\n  # The fault.\n  {},\n  \"alert_id\", \"/\"{id}\n)\n# The data that shows health.\nor {seen}\n{healthy}",
         indented(&fault, 2)
@@ -192,6 +195,16 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         labels,
         ..Rule::default()
     })
+}
+
+/// Finds what has just come back after a short answer, or has been away for most of an hour. Its
+/// alert then stays open, and its wait does not begin anew.
+fn unsteady(answers: &str) -> String {
+    bracketed(&format!(
+        "resets(({answers})[10m:15s]) > 0 and min_over_time(({answers})[3m:15s]) == 0\n\
+         or resets(({answers})[1h:1m]) >= 3 and avg_over_time(({answers} > bool 0)[1h:1m]) < 0.5\n\
+         and min_over_time(({answers})[15m:1m]) == 0"
+    ))
 }
 
 /// Selects the open alerts for which there is this data. It is matched by their identity, unless it

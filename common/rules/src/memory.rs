@@ -44,9 +44,33 @@ pub(crate) const MEMORY: &str = "1d";
 /// The labels that identify an alert in all of these series.
 pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
 
-/// The alerts that the last release had in an optional group or one of `house`, and that are
-/// essential now. Every group pays for a list that is not empty, so empty it after a release.
-const MOVED: &[&str] = &[];
+/// The alerts that the last release had in an optional group, and that are essential now. Every
+/// group pays for a list that is not empty, so empty it after a release.
+const MOVED: &[&str] = &[
+    "AioExhausted",
+    "BackupInFuture",
+    "BackupSpaceLow",
+    "BackupStaleLock",
+    "BackupTakesTooLong",
+    "BackupVerifyOverdue",
+    "BackupWatchedTwice",
+    "CertMismatch",
+    "DomainNotTolerated",
+    "DqliteCpuHigh",
+    "IdentityBroken",
+    "LeaderFlapping",
+    "NodeMachineIdDuplicate",
+    "NodeSwapWillReturn",
+    "PartialPartition",
+    "PiFanGone",
+    "PiFanStalled",
+    "PiRtcCellLow",
+    "RemovedNodeRunning",
+    "RoleTableDiffers",
+    "SplitView",
+    "StoreCorrupt",
+    "StoreGap",
+];
 
 /// [`MOVED`], as the default of a field that tests replace.
 pub(crate) fn moved() -> &'static [&'static str] {
@@ -54,7 +78,7 @@ pub(crate) fn moved() -> &'static [&'static str] {
 }
 
 /// The groups that had them, as a pattern.
-pub(crate) const MOVED_FROM: &str = ".*(optional|house-hosts)";
+pub(crate) const MOVED_FROM: &str = ".*-optional";
 
 /// The rules that run before and after the checks of a group.
 #[derive(Deserialize)]

@@ -14,13 +14,13 @@ terms:
   lasted: gjallarhorn:alert:lasted{${group}}
   value: gjallarhorn:alert:value{${group}}
   checked: last_over_time(gjallarhorn:check{${group},alert_state=""}[1ms])
-  # The faults that both the host role and node_exporter can see. Their key is the host and the subject, or else the device.
+  # The faults that both the host role and node_exporter can see. Their key is the host and the subject, or else the device, chip or unit.
   of_machine: |-
     label_replace(label_join(
-      last_over_time(gjallarhorn:check{${group},alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+      last_over_time(gjallarhorn:check{${group},alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
       * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
-      "alert_key", "\t", "alert_key", "device", "alert_subject"
-    ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+    ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
   found: last_over_time(gjallarhorn:fault{${group}}[1ms])
   healthy: last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
   fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])

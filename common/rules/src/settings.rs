@@ -14,7 +14,7 @@ pub const MAX_CASES: usize = 100;
 /// All settings.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Settings {
-    /// The rule files to add, by set: `house` and `optional`.
+    /// The rule files that are named, by set. Only those of `optional` are off without that.
     pub files: BTreeMap<String, BTreeSet<String>>,
     /// By the name of the alert.
     pub alerts: BTreeMap<String, Setting>,
@@ -70,7 +70,7 @@ impl Settings {
     /// Whether an alert is on without a setting of its own.
     #[must_use]
     pub fn includes(&self, alert: &Alert) -> bool {
-        alert.set == "essential"
+        alert.set != "optional"
             || self
                 .files
                 .get(&alert.set)

@@ -84,6 +84,8 @@ pub(crate) struct Alert {
     /// Series with the labels of `identity`, and the lasting name of the thing in `alert_subject`.
     pub(crate) subject: Option<String>,
     pub(crate) healthy: Option<String>,
+    /// Above 0 while the thing answers. A short answer between failures is then no health.
+    pub(crate) answers: Option<String>,
     /// How long the fault must be away before health counts.
     #[serde(default)]
     pub(crate) clears_after: Span,

@@ -389,17 +389,18 @@ groups:
     labels:
       severity: info
     annotations:
-      action: Add it to a backup. If it needs none, the runbook says how to mark it.
+      action: If a backup that is not watched here has it, name it in `elsewhere`, as the runbook says. Otherwise add it to a backup.
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
       over: '{{ stripPort $labels.instance }}: {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}, backup alert cleared'
       runbook_url: /runbooks/BackupMissing
       summary: |-
-        {{ stripPort $labels.instance }}: {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }} has no backup, {{ if eq $labels.reason "host-path" }}Velero skips hostPath volumes
+        {{ stripPort $labels.instance }}: {{ if and (eq $labels.type "dataset") (match "^(not-included|same-pool)$" $labels.reason) }}no backup is known here for {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}
+        {{- else }}{{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }} has no backup, {{ if eq $labels.reason "host-path" }}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool" }}its copies are on the same pool
         {{- else if eq $labels.reason "excluded" }}{{ or $labels.target "the backup" }} excludes it
         {{- else if eq $labels.reason "part" }}its backup is partial or failed
         {{- else if eq $labels.reason "not-replicated" }}it is not replicated with its parent
-        {{- else }}no watched backup includes it{{ end }}
+        {{- else }}no watched backup includes it{{ end }}{{ end }}
 
   # BackupCopyExpiring, from rules/source/essential/backup.yaml
   - alert: BackupCopyExpiring

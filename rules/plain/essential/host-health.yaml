@@ -5,7 +5,11 @@ groups:
 
   # HostRebootLoop, from rules/source/essential/host-health.yaml
   - alert: HostRebootLoop
-    expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3
+    expr: |-
+      max by (job, instance) (
+        resets(host_boot_age_seconds[6h]) and on (instance) rpi_reset_cause{cause="under_voltage"} == 1
+        or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
+      ) >= 3
     labels:
       severity: warning
     annotations:
@@ -13,7 +17,23 @@ groups:
       description: A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
       over: '{{ stripPort $labels.instance }}: repeated reboots alert cleared'
       runbook_url: /runbooks/HostRebootLoop
-      summary: '{{ stripPort $labels.instance }}: rebooted {{ $value }} times within an hour. Check its power supply, then its log'
+      summary: |-
+        {{ stripPort $labels.instance }}: rebooted {{ $value }} times {{ if query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"} == 1` $labels.instance) -}}
+        in six hours, last by a voltage drop. Check its power supply
+        {{- else }}within an hour. Check its power supply, then its log{{ end }}
+
+  # HostRebooted, from rules/source/essential/host-health.yaml
+  - alert: HostRebooted
+    expr: host_boot_age_seconds < 600 unless on (instance) rpi_reset_cause{cause="under_voltage"} == 1
+    for: 1m
+    labels:
+      severity: info
+    annotations:
+      action: 'Read how the last run ended: `sudo journalctl -b -1 -n 50`.'
+      description: An update, a crash or a power cut has restarted this host.
+      over: '{{ stripPort $labels.instance }}: reboot alert cleared'
+      runbook_url: /runbooks/HostRebooted
+      summary: '{{ stripPort $labels.instance }}: has rebooted. If nobody did that, read its log'
 
   # HostMemoryLow, from rules/source/essential/host-health.yaml
   - alert: HostMemoryLow
@@ -107,7 +127,7 @@ groups:
 
   # EccUncorrected, from rules/source/essential/host-health.yaml
   - alert: EccUncorrected
-    expr: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0
+    expr: sum by (job, instance) (max by (job, instance, controller) (node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)) > 0
     labels:
       severity: critical
     annotations:
@@ -119,7 +139,10 @@ groups:
 
   # EccCorrected, from rules/source/essential/host-health.yaml
   - alert: EccCorrected
-    expr: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10
+    expr: |-
+      floor(sum by (job, instance) (max by (job, instance, controller) (
+        increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
+      ))) > 10
     labels:
       severity: warning
     annotations:
@@ -136,6 +159,7 @@ groups:
         node_hwmon_temp_celsius
         >= on (job, instance, chip, sensor) group_left ()
         min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5
+        or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - 5
       )
     for: 10m
     labels:
@@ -143,13 +167,13 @@ groups:
     annotations:
       action: 'Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.'
       description: At its limit the device slows down or switches itself off.
-      over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} temperature alert cleared'
+      over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }} temperature alert cleared'
       runbook_url: /runbooks/HostTooHot
-      summary: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} at {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust'
+      summary: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }} at {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust'
 
   # HostClockNotSynced, from rules/source/essential/host-health.yaml
   - alert: HostClockNotSynced
-    expr: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16)
+    expr: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16 or host_clock_synchronised == 0)
     for: 15m
     labels:
       severity: warning
@@ -164,17 +188,21 @@ groups:
   - alert: HostUnitFailed
     expr: |-
       max by (job, instance, name) (
-        node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}
-      ) == 1
+        node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"} == 1
+        or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}
+        or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0) ^ 0
+      )
     for: 10m
     labels:
       severity: warning
     annotations:
       action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl start ''{{ $labels.name }}''`.'
-      description: systemd has given up on this unit. It does not start again by itself.
+      description: |-
+        {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
+        {{- else }}systemd has given up on this unit. It does not start again by itself.{{ end }}
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
-      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} failed and does not run. See systemctl status {{ $labels.name }}'
+      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name }}'
 
   # HostLinkSlow, from rules/source/essential/host-health.yaml
   - alert: HostLinkSlow

@@ -91,6 +91,27 @@ groups:
       runbook_url: /runbooks/UpsBatteryOld
       summary: '{{ or $labels.ups "UPS" }}: battery is worn out, the next power cut stops everything. Order a new one'
 
+  # UpsNotProtecting, from rules/source/essential/house.yaml
+  - alert: UpsNotProtecting
+    expr: |-
+      max by (ups) (
+        3 * (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"})
+        or 2 * (house_ups_status{status="BYPASS"} or network_ups_tools_ups_status{flag="BYPASS"} or nut_ups_status{status="BYPASS"})
+        or house_ups_status{status="OVER"} or network_ups_tools_ups_status{flag="OVER"} or nut_ups_status{status="OVER"}
+      ) > 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: Read the display of the UPS, and check its load. Shut a server down before you unplug it.
+      description: In this state the battery does not supply its devices in a power cut.
+      over: '{{ or $labels.ups "UPS" }}: UPS protection alert cleared'
+      runbook_url: /runbooks/UpsNotProtecting
+      summary: |-
+        {{ or $labels.ups "UPS" }}: UPS is {{ if eq $value 3.0 }}switched off and protects nothing. Switch it on
+        {{- else if eq $value 2.0 }}on bypass and protects nothing. Read its display
+        {{- else }}overloaded, a power cut would stop everything. Take a device off it{{ end }}
+
   # UpsSilent, from rules/source/essential/house.yaml
   - alert: UpsSilent
     expr: house_ups_up == 0
@@ -166,11 +187,27 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See how it fails: `curl -vk https://{{ $labels.target }}`. An error 502 or 503 comes from the ingress: its pod does not run.'
+      action: 'See how it fails: `curl -vkL ''https://{{ $labels.target }}''`. An error 502 or 503 comes from the ingress: its pod does not run.'
       description: It does not answer, or answers with an error.
       over: '{{ $labels.target }}: website alert cleared'
       runbook_url: /runbooks/WebsiteDown
-      summary: '{{ $labels.target }}: website does not work, internet and DNS do. Check its pod and the ingress'
+      summary: |-
+        {{ $labels.target }}: website {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
+        {{- else }}does not work, internet and DNS do{{ end }}. Check its pod and the ingress
+
+  # PortDown, from rules/source/essential/house.yaml
+  - alert: PortDown
+    expr: max by (target) (house_probe_success{layer="tcp"}) == 0
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      action: 'See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`.'
+      description: The device is off or cut off, or its service has stopped.
+      nodes: '{{ stripPort $labels.target }}'
+      over: '{{ $labels.target }}: port alert cleared'
+      runbook_url: /runbooks/PortDown
+      summary: '{{ $labels.target }}: port takes no connections. Check the device and its service'
 
   # WebsiteCertExpiring, from rules/source/essential/house.yaml
   - alert: WebsiteCertExpiring

@@ -52,8 +52,39 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`. Then reboot one node at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
+      action: Add `cgroup_enable=memory cgroup_memory=1` to the kernel's command line, as the runbook says. Then reboot one node at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
       description: Without it the kubelet may not start, and one pod can use all the memory of the node.
       over: '{{ stripPort $labels.instance }}: memory cgroup alert cleared'
       runbook_url: /runbooks/NodeMemoryCgroupOff
       summary: '{{ stripPort $labels.instance }}: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory'
+
+  # NodeSwapWillReturn, from rules/source/essential/node.yaml
+  - alert: NodeSwapWillReturn
+    expr: node_conformity_ok{check="swap_stays_off"} == 0
+    for: 1h
+    labels:
+      severity: info
+    annotations:
+      action: 'See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.'
+      description: Swap is off now, but something on this host turns it on at boot.
+      over: '{{ stripPort $labels.instance }}: swap after reboot alert cleared'
+      runbook_url: /runbooks/NodeSwapWillReturn
+      summary: |-
+        {{ $by := query (printf `node_conformity_swap_at_boot{instance=%q} == 1` $labels.instance) | sortByLabel "by" -}}
+        {{ stripPort $labels.instance }}: swap will be on again after a reboot
+        {{- with $by }} (turned on by {{ reReplaceAll "_" "-" (first .).Labels.by }}){{ end }}. Disable it first
+
+  # NodeMachineIdDuplicate, from rules/source/essential/node.yaml
+  - alert: NodeMachineIdDuplicate
+    expr: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: Give all but one a new machine-id, one host at a time. The runbook has the steps.
+      description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
+      over: 'machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared'
+      runbook_url: /runbooks/NodeMachineIdDuplicate
+      summary: |-
+        {{ $twins := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" -}}
+        {{ range $i, $twin := $twins }}{{ if $i }}+{{ end }}{{ stripPort $twin.Labels.instance }}{{ end }}: {{ $value }} hosts have the same machine-id. Give each its own

@@ -25,7 +25,8 @@ groups:
     expr: |-
       (
         2 * label_replace(max without (cause) (rpi_reset_cause{cause="under_voltage"} == 1), "condition", "under_voltage", "", "")
-        or rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1
+        unless on (instance) host_boot_age_seconds > 1200
+        or rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1 unless on (job, instance) rpi_reset_cause{cause="under_voltage"} == 1
       )
       unless rpi_throttle_events_total{condition="under_voltage"} > 0
     for: 5m
@@ -95,3 +96,42 @@ groups:
         {{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }} °C, throttled to protect itself. {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
         {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents
         {{- else }}Add a fan or improve airflow{{ end }}
+
+  # PiFanStalled, from rules/source/essential/pi.yaml
+  - alert: PiFanStalled
+    expr: rpi_fan_stalled == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: Look at the fan. If it does not spin, check its plug and whether something blocks it.
+      description: The fan is switched on but does not turn, so the CPU may overheat.
+      over: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared'
+      runbook_url: /runbooks/PiFanStalled
+      summary: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning. Check its plug'
+
+  # PiFanGone, from rules/source/essential/pi.yaml
+  - alert: PiFanGone
+    expr: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.'
+      description: This board had a fan within the last day and has now booted without it.
+      over: '{{ stripPort $labels.instance }}: missing fan alert cleared'
+      runbook_url: /runbooks/PiFanGone
+      summary: '{{ stripPort $labels.instance }}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot'
+
+  # PiRtcCellLow, from rules/source/essential/pi.yaml
+  - alert: PiRtcCellLow
+    expr: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
+    for: 1h
+    labels:
+      severity: info
+    annotations:
+      action: Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
+      description: The battery that keeps the clock running while the board is off is almost empty.
+      over: '{{ stripPort $labels.instance }}: clock battery alert cleared'
+      runbook_url: /runbooks/PiRtcCellLow
+      summary: '{{ stripPort $labels.instance }}: clock battery at {{ printf "%.1f" $value }} V, the time is lost without power. Replace it'

@@ -49,32 +49,6 @@ groups:
       runbook_url: /runbooks/PiSoftTempLimit
       summary: '{{ stripPort $labels.instance }}: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the board'
 
-  # PiFanStalled, from rules/source/optional/pi.yaml
-  - alert: PiFanStalled
-    expr: rpi_fan_stalled == 1
-    for: 5m
-    labels:
-      severity: warning
-    annotations:
-      action: Look at the fan. If it does not spin, check its plug and whether something blocks it.
-      description: The fan is switched on but does not turn, so the CPU may overheat.
-      over: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared'
-      runbook_url: /runbooks/PiFanStalled
-      summary: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning. Check its plug'
-
-  # PiFanGone, from rules/source/optional/pi.yaml
-  - alert: PiFanGone
-    expr: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
-    for: 15m
-    labels:
-      severity: warning
-    annotations:
-      action: 'Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.'
-      description: This board had a fan within the last day and has now booted without it.
-      over: '{{ stripPort $labels.instance }}: missing fan alert cleared'
-      runbook_url: /runbooks/PiFanGone
-      summary: '{{ stripPort $labels.instance }}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot'
-
   # PiSupplyLow, from rules/source/optional/pi.yaml
   - alert: PiSupplyLow
     expr: max_over_time(rpi_supply_volts[5m]) < 4.8
@@ -115,19 +89,6 @@ groups:
       over: '{{ stripPort $labels.instance }}: reset alert cleared'
       runbook_url: /runbooks/PiResetByPower
       summary: '{{ stripPort $labels.instance }}: reset by {{ reReplaceAll "_" "-" $labels.cause }}. {{ if eq $labels.cause "over_temperature" }}Check fan and dust{{ else }}Check cable and power supply{{ end }}'
-
-  # PiRtcCellLow, from rules/source/optional/pi.yaml
-  - alert: PiRtcCellLow
-    expr: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
-    for: 1h
-    labels:
-      severity: info
-    annotations:
-      action: Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
-      description: The battery that keeps the clock running while the board is off is almost empty.
-      over: '{{ stripPort $labels.instance }}: clock battery alert cleared'
-      runbook_url: /runbooks/PiRtcCellLow
-      summary: '{{ stripPort $labels.instance }}: clock battery at {{ printf "%.1f" $value }} V, the time is lost without power. Replace it'
 
   # PiSensorLost, from rules/source/optional/pi.yaml
   - alert: PiSensorLost

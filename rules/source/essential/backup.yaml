@@ -681,11 +681,13 @@ groups:
           severity: info
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: ${data} has no backup, ${reason}
+            {{ stripPort $labels.instance }}:
+            {{ if and (eq $labels.type "dataset") (match "^(not-included|same-pool)$" $labels.reason) }}no backup is known here for ${data}
+            {{- else }}${data} has no backup, ${reason}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: ${data}, backup alert cleared
           action: >-
-            Add it to a backup. ${mark_as_scratch}
+            If a backup that is not watched here has it, name it in `elsewhere`, as the runbook says. Otherwise add it to a backup.
           description: >-
             This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the
             default storage of MicroK8s. You are told only once.

@@ -1,5 +1,4 @@
-# Hosts, from the host role or node_exporter 1.5 or newer. ECC, heat, the clock and units need node_exporter. `instance` should be the name
-# of the host.
+# Hosts, from the host role or node_exporter 1.5 or newer. `instance` should be the name of the host.
 groups:
   # The name is in the recorded series, so with its released name the open alerts go on after an upgrade.
   - name: gjallarhorn-house-hosts
@@ -9,6 +8,24 @@ groups:
       limit: |-
         on (job, instance, chip, sensor) group_left ()
         min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130)
+      # AMD's driver reports no limit. Its CPUs may run at 95 °C by design, so their alert begins at 97 °C.
+      chip_limit: (host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102
+      # These fail on healthy hosts, for example without internet, or without the hardware that they are for. node_exporter does not
+      # say which units are transient, so their usual names are here too.
+      watched: >-
+        name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"
+      # A login on the console ends its getty.
+      restarts: host_unit_restarts_total{${watched},name!~".*getty.*"}
+      restarts_often: ${restarts} and increase(${restarts}[1h]) >= 3
+      # A timer or systemd starts it again and again. An attempt is no health, and does not start the wait anew.
+      not_settled: |-
+        node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
+        or ${restarts_often} and increase(${restarts}[15m]) > 0
+      sensors: (node_hwmon_temp_celsius or host_chip_temperature_celsius)
+      # In a text. The sensor of an AMD CPU is named by its place on the PCI bus.
+      chip: '{{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }}'
+      uncorrected: node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total
+      voltage_reset: rpi_reset_cause{cause="under_voltage"} == 1
       # ZFS gives back its cache (ARC) when programs need memory, but Linux does not count it as available.
       percent_of_memory: |-
         100 * (max by (job, instance) (host_memory_usable_bytes / host_memory_size_bytes) or (
@@ -71,7 +88,12 @@ groups:
         # Counts how often the uptime started again. The boot time itself changes whenever the clock is set.
         numbers: {reboots: 3}
         settings: {threshold: reboots, limits: {reboots: 2 to 20 reboots in an hour}}
-        expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= ${reboots}
+        expr: |-
+          max by (job, instance) (
+            resets(host_boot_age_seconds[6h]) and on (instance) ${voltage_reset}
+            or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
+          ) >= ${reboots}
+        condition: resets(host_boot_age_seconds[1h]) >= ${reboots}
         identity: [job, instance]
         healthy: |-
           host_boot_age_seconds
@@ -82,7 +104,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: rebooted {{ $value }} times within an hour. Check its power supply, then its log
+            {{ stripPort $labels.instance }}: rebooted {{ $value }} times
+            {{ if query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"} == 1` $labels.instance) -}}
+            in six hours, last by a voltage drop. Check its power supply
+            {{- else }}within an hour. Check its power supply, then its log{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: repeated reboots alert cleared
           action: >-
@@ -90,6 +115,25 @@ groups:
           description: >-
             A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
           runbook_url: /runbooks/HostRebootLoop
+
+      - alert: HostRebooted
+        # A reset by the voltage has PiUnderVoltageSinceBoot. The wait leaves the role pi time to read the cause.
+        for: 1m
+        expr: host_boot_age_seconds < 600 unless on (instance) ${voltage_reset}
+        identity: [job, instance]
+        healthy: host_boot_age_seconds
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: has rebooted. If nobody did that, read its log
+          over: >-
+            {{ stripPort $labels.instance }}: reboot alert cleared
+          action: >-
+            Read how the last run ended: `sudo journalctl -b -1 -n 50`.
+          description: >-
+            An update, a crash or a power cut has restarted this host.
+          runbook_url: /runbooks/HostRebooted
 
       - alert: HostMemoryLow
         numbers: {percent: 5}
@@ -158,13 +202,10 @@ groups:
           runbook_url: /runbooks/HostMemoryLimitReached
 
       - alert: EccUncorrected
-        # The counter is lost at a reboot. `> 0` without a window would fire until then.
-        clears_after: 1h
-        expr: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0
+        # It fires until the host is shut down, which resets the counter. So errors from before the installation count too.
+        expr: sum by (job, instance) (max by (job, instance, controller) (${uncorrected})) > 0
         identity: [job, instance]
-        healthy: |-
-          node_edac_uncorrectable_errors_total
-          and on (job, instance) node_edac_uncorrectable_errors_total offset 15m
+        healthy: ${uncorrected}
         labels:
           severity: critical
         annotations:
@@ -184,11 +225,16 @@ groups:
         settings: {threshold: errors, limits: {errors: 0 to 100000 errors in a day}}
         clears_after: 1h
         expr: |-
-          floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > ${errors}
+          floor(sum by (job, instance) (max by (job, instance, controller) (
+            increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
+          ))) > ${errors}
+        condition: increase(host_memory_corrected_errors_total[1d]) > ${errors}
         identity: [job, instance]
         healthy: |-
           node_edac_correctable_errors_total
           and on (job, instance) node_edac_correctable_errors_total offset 15m
+          or host_memory_corrected_errors_total
+          and on (job, instance) host_memory_corrected_errors_total offset 15m
         labels:
           severity: warning
         annotations:
@@ -212,31 +258,34 @@ groups:
           max by (job, instance, chip) (
             node_hwmon_temp_celsius
             >= ${limit} - ${degrees_below}
+            or host_chip_temperature_celsius >= (${chip_limit}) - ${degrees_below}
           )
+        condition: host_chip_temperature_celsius >= host_chip_temperature_limit_celsius - ${degrees_below}
         while: |-
           max by (job, instance, chip) (
             node_hwmon_temp_celsius
             >= ${limit} - ${degrees_below} - ${clears_below_by}
+            or host_chip_temperature_celsius >= (${chip_limit}) - ${degrees_below} - ${clears_below_by}
           )
         identity: [job, instance, chip]
-        subject: ${chips} or 0 * node_hwmon_temp_celsius
+        subject: ${chips} or 0 * ${sensors}
         healthy: |-
           on (job, instance, alert_subject) (${chips} and on (job, instance, chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
-          or ${open} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+          or ${open} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius or host_chip_temperature_celsius)
         removed: |-
-          on (job, instance) node_hwmon_temp_celsius
+          on (job, instance) ${sensors}
           unless on (job, instance, alert_subject) ${chips}
-          unless on (job, instance, chip, alert_subject) node_hwmon_temp_celsius
+          unless on (job, instance, chip, alert_subject) ${sensors}
         labels:
           severity: warning
         annotations:
           summary: >-
             ${current_labels}
-            {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} at
+            {{ stripPort $labels.instance }}: ${chip} at
             {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust
           over: >-
             ${current_labels}
-            {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} temperature alert cleared
+            {{ stripPort $labels.instance }}: ${chip} temperature alert cleared
           action: >-
             Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.
           description: >-
@@ -246,11 +295,12 @@ groups:
       - alert: HostClockNotSynced
         # Some time services never set the kernel's flag, but keep the estimated error low.
         for: 15m
-        expr: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16)
+        expr: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16 or host_clock_synchronised == 0)
         identity: [job, instance]
         healthy: |-
           node_timex_sync_status == 1
           or node_timex_maxerror_seconds < 16
+          or host_clock_synchronised
         labels:
           severity: warning
         annotations:
@@ -265,19 +315,20 @@ groups:
           runbook_url: /runbooks/HostClockNotSynced
 
       - alert: HostUnitFailed
-        # Needs the collector `systemd`, which is on in Debian's package. The excluded units fail on healthy hosts, for example without
-        # internet, or without the hardware that they are for.
+        # The value is 2 for a service that keeps restarting. Its state does not show that, because a backup is `activating` for hours too.
         for: 10m
         expr: |-
           max by (job, instance, name) (
-            node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}
-          ) == 1
-        while: node_systemd_unit_state{state="activating"} == 1
+            node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",${watched}} == 1
+            or host_unit_state{state="failed",${watched}}
+            or 2 * (${restarts_often} and increase(${restarts}[4m]) > 0) ^ 0
+          )
+        condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3
+        while: max by (job, instance, name) (${last} and on (job, instance, name) (${not_settled}))
         identity: [job, instance, name]
-        # A timer starts it again and again. An attempt is no health, and does not start the wait anew.
         healthy: |-
-          on (job, instance) node_systemd_unit_state{state="failed"}
-          unless on (job, instance, name) node_systemd_unit_state{state="activating"} == 1
+          on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
+          unless on (job, instance, name) (${not_settled})
         # The collector was switched off.
         removed: |-
           on (job, instance) node_time_seconds
@@ -286,13 +337,15 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: {{ $labels.name }} failed and does not run. See systemctl status {{ $labels.name }}
+            {{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}.
+            See systemctl status {{ $labels.name }}
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared
           action: >-
             Read why: `sudo journalctl -u '{{ $labels.name }}' -n 50`. Then start it: `sudo systemctl start '{{ $labels.name }}'`.
           description: >-
-            systemd has given up on this unit. It does not start again by itself.
+            {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
+            {{- else }}systemd has given up on this unit. It does not start again by itself.{{ end }}
           runbook_url: /runbooks/HostUnitFailed
 
       - alert: HostLinkSlow

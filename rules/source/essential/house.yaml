@@ -34,6 +34,7 @@ groups:
           or
           label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
         )
+      ports: max by (target) (house_probe_success{layer="tcp"})
       certificate_days: |-
         max by (target) (
           house_certificate_expiry_timestamp_seconds
@@ -44,7 +45,7 @@ groups:
       website_gone: |-
         on () (house_probe_success or probe_success or gjallarhorn_build_info and on () present_over_time(house_probe_success[1h]))
         unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
-        unless on (target) ${websites}
+        unless on (target) (${websites} or house_website_login_only)
       # A file system is known by its mount point, because its device may have another name after a reboot.
       mounts: label_replace(house_filesystem_info, "alert_subject", "$1", "mountpoint", "(.*)")
       find_mount: ${current_labels}
@@ -58,7 +59,7 @@ groups:
       # The network is no longer probed.
       probes_gone: |-
         on () gjallarhorn_build_info
-        unless on () (house_probe_success{layer!="web"} or up{layer=~"gateway|internet|dns"})
+        unless on () (house_probe_success{layer!~"web|tcp"} or up{layer=~"gateway|internet|dns"})
         ${all_answer}
     plain_terms:
       find_mount: >-
@@ -190,6 +191,35 @@ groups:
             The UPS has tested its battery and asks for a new one.
           runbook_url: /runbooks/UpsBatteryOld
 
+      - alert: UpsNotProtecting
+        # Some models say OFF or BYPASS for seconds during their self-test. The value is 3 for OFF, 2 for BYPASS and 1 for OVER.
+        for: 5m
+        expr: |-
+          max by (ups) (
+            3 * (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"})
+            or 2 * (house_ups_status{status="BYPASS"} or network_ups_tools_ups_status{flag="BYPASS"} or nut_ups_status{status="BYPASS"})
+            or house_ups_status{status="OVER"} or network_ups_tools_ups_status{flag="OVER"} or nut_ups_status{status="OVER"}
+          ) > 0
+        condition: house_ups_status{status=~"OFF|BYPASS|OVER"} == 1
+        identity: [ups]
+        healthy: ${ups_status}
+        removed: ${ups_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ or $labels.ups "UPS" }}: UPS is
+            {{ if eq $value 3.0 }}switched off and protects nothing. Switch it on
+            {{- else if eq $value 2.0 }}on bypass and protects nothing. Read its display
+            {{- else }}overloaded, a power cut would stop everything. Take a device off it{{ end }}
+          over: >-
+            {{ or $labels.ups "UPS" }}: UPS protection alert cleared
+          action: >-
+            Read the display of the UPS, and check its load. Shut a server down before you unplug it.
+          description: >-
+            In this state the battery does not supply its devices in a power cut.
+          runbook_url: /runbooks/UpsNotProtecting
+
       - alert: UpsSilent
         for: 5m
         expr: house_ups_up == 0
@@ -244,6 +274,7 @@ groups:
         while: ${internet} == 0
         identity: []
         healthy: ${internet}
+        answers: ${internet}
         removed: ${probes_gone}
         labels:
           severity: warning
@@ -292,22 +323,51 @@ groups:
         condition: house_probe_success{layer="web"} == 0
         while: ${websites} == 0
         identity: [target]
-        healthy: |-
-          ${websites}
-          unless (${websites} == 1 and resets((${websites})[10m:15s]) > 0 and min_over_time((${websites})[3m:15s]) == 0)
-        removed: ${website_gone}
+        healthy: ${websites}
+        answers: ${websites}
+        # A login shows nothing about the app behind it. The alert ends, so that the next outage rings.
+        removed: |-
+          ${website_gone}
+          or ${open} and on (target) house_website_login_only
         labels:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.target }}: website does not work, internet and DNS do. Check its pod and the ingress
+            {{ $labels.target }}: website
+            {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
+            {{- else }}does not work, internet and DNS do{{ end }}. Check its pod and the ingress
           over: >-
             {{ $labels.target }}: website alert cleared
           action: >-
-            See how it fails: `curl -vk https://{{ $labels.target }}`. An error 502 or 503 comes from the ingress: its pod does not run.
+            See how it fails: `curl -vkL 'https://{{ $labels.target }}'`. An error 502 or 503 comes from the ingress: its pod does not run.
           description: >-
             It does not answer, or answers with an error.
           runbook_url: /runbooks/WebsiteDown
+
+      - alert: PortDown
+        # Most are in the house, so it does not wait for the internet.
+        for: 10m
+        expr: ${ports} == 0
+        identity: [target]
+        healthy: ${ports}
+        answers: ${ports}
+        removed: |-
+          on () gjallarhorn_build_info
+          unless on (target) ${ports}
+          ${all_answer}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: port takes no connections. Check the device and its service
+          over: >-
+            {{ $labels.target }}: port alert cleared
+          action: >-
+            See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`.
+          description: >-
+            The device is off or cut off, or its service has stopped.
+          runbook_url: /runbooks/PortDown
+          nodes: '{{ stripPort $labels.target }}'
 
       - alert: WebsiteCertExpiring
         # Some certificates are valid for six days and replaced every few days. Those are only reported if that stops, or if the new one

@@ -9,6 +9,7 @@ groups:
         on (job, instance) node_conformity_info
         unless on (job, instance) ${unread}
       hostname_checks: node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}
+      machine_ids: node_conformity_info{machine_id_hash!=""}
     rules:
       - alert: NodeSwapOn
         for: 1m
@@ -90,8 +91,53 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: memory cgroup alert cleared
           action: >-
-            Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`.
+            Add `cgroup_enable=memory cgroup_memory=1` to the kernel's command line, as the runbook says.
             Then reboot one node at a time, when `gjallarhorn-exporter safe-to-stop NODE` says yes.
           description: >-
             Without it the kubelet may not start, and one pod can use all the memory of the node.
           runbook_url: /runbooks/NodeMemoryCgroupOff
+
+      - alert: NodeSwapWillReturn
+        for: 1h
+        expr: node_conformity_ok{check="swap_stays_off"} == 0
+        identity: [job, instance]
+        healthy: node_conformity_ok{check="swap_stays_off"}
+        removed: ${check_ignored}
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ $by := query (printf `node_conformity_swap_at_boot{instance=%q} == 1` $labels.instance) | sortByLabel "by" -}}
+            {{ stripPort $labels.instance }}: swap will be on again after a reboot
+            {{- with $by }} (turned on by {{ reReplaceAll "_" "-" (first .).Labels.by }}){{ end }}. Disable it first
+          over: >-
+            {{ stripPort $labels.instance }}: swap after reboot alert cleared
+          action: >-
+            See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.
+          description: >-
+            Swap is off now, but something on this host turns it on at boot.
+          runbook_url: /runbooks/NodeSwapWillReturn
+
+      - alert: NodeMachineIdDuplicate
+        for: 15m
+        expr: count by (machine_id_hash) (group by (instance, machine_id_hash) (${machine_ids})) > 1
+        identity: [machine_id_hash]
+        healthy: |-
+          on () ${machine_ids}
+          # A host that is switched off still has its id.
+          unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) and on (job, instance) up unless on (instance) ${machine_ids})
+        removed: on () up unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) and on (job, instance) up)
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $twins := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" -}}
+            {{ range $i, $twin := $twins }}{{ if $i }}+{{ end }}{{ stripPort $twin.Labels.instance }}{{ end }}: {{ $value }} hosts
+            have the same machine-id. Give each its own
+          over: >-
+            machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared
+          action: >-
+            Give all but one a new machine-id, one host at a time. The runbook has the steps.
+          description: >-
+            An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
+          runbook_url: /runbooks/NodeMachineIdDuplicate

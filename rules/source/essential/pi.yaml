@@ -1,4 +1,4 @@
-# Raspberry Pis: power supply and heat. Both slow a node down, and a weak supply corrupts SD cards, without a line in any log.
+# Raspberry Pis: power supply, heat and fans. The first two slow a node down, and a weak supply corrupts SD cards, without a line in any log.
 #
 # How these rules are made:
 # - One alert per board. Clock, fan and temperature go into the annotations, not into the labels.
@@ -64,12 +64,14 @@ groups:
 
       - alert: PiUnderVoltageSinceBoot
         # The worst drop resets the board, and the exporter's counter with it. The value is 2 if the power chip of a Pi 5 has recorded
-        # that, and 1 for the firmware's bit. A pulled plug looks the same, so this makes no sound.
+        # that, and 1 for the firmware's bit. A pulled plug looks the same, so this makes no sound. The alert about a reset ends 20 minutes
+        # after the boot, so that the next one is news. HostRebootLoop rings for the third.
         for: 5m
         expr: |-
           (
             2 * label_replace(max without (cause) (${reset} == 1), "condition", "under_voltage", "", "")
-            or ${dropped} == 1
+            unless on (instance) host_boot_age_seconds > 1200
+            or ${dropped} == 1 unless on (job, instance) ${reset} == 1
           )
           unless rpi_throttle_events_total{condition="under_voltage"} > 0
         condition: ${reset} == 1 or ${dropped} == 1
@@ -177,3 +179,64 @@ groups:
           description: >-
             The CPU is at its temperature limit and runs as slowly as it can. At 110 °C the board switches itself off.
           runbook_url: /runbooks/PiTooHot
+
+      - alert: PiFanStalled
+        for: 5m
+        expr: rpi_fan_stalled == 1
+        identity: [job, instance, fan]
+        healthy: rpi_fan_stalled
+        removed: on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning. Check its plug
+          over: >-
+            {{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared
+          action: >-
+            Look at the fan. If it does not spin, check its plug and whether something blocks it.
+          description: >-
+            The fan is switched on but does not turn, so the CPU may overheat.
+          runbook_url: /runbooks/PiFanStalled
+
+      - alert: PiFanGone
+        for: 15m
+        expr: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+        # A renamed target has no past.
+        while: rpi_fan_expected == 0 and on (job, instance) ${lasted} < 23 * 3600
+        identity: [job, instance]
+        healthy: rpi_fan_expected == 1
+        removed: rpi_fan_expected == 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot
+          over: >-
+            {{ stripPort $labels.instance }}: missing fan alert cleared
+          action: >-
+            Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.
+          description: >-
+            This board had a fan within the last day and has now booted without it.
+          runbook_url: /runbooks/PiFanGone
+
+      - alert: PiRtcCellLow
+        numbers: {volts: 2.4}
+        settings: {threshold: volts, limits: {volts: 1.5 to 3.2 V}}
+        for: 1h
+        expr: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < ${volts}
+        identity: [job, instance]
+        healthy: rpi_rtc_battery_volts > 0.5
+        removed: rpi_rtc_battery_volts <= 0.5
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: clock battery at {{ printf "%.1f" $value }} V, the time is lost without power. Replace it
+          over: >-
+            {{ stripPort $labels.instance }}: clock battery alert cleared
+          action: >-
+            Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
+          description: >-
+            The battery that keeps the clock running while the board is off is almost empty.
+          runbook_url: /runbooks/PiRtcCellLow

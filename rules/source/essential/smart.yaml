@@ -1,4 +1,4 @@
-# What disks say about their own health (SMART and NVMe), from the timer gjallarhorn-smart. Without it, none of these can fire.
+# What disks say about their own health (SMART and NVMe), from the timer gjallarhorn-smart.
 #
 # One failing disk is one message. An alert that begins while another one tells of the same disk has the label `told_by`, and keeps it.
 # By this label, inhibitions.yaml lets the earlier alert list the later one, whichever that is. The plain rules lack it: it would
@@ -127,9 +127,9 @@ groups:
           summary: >-
             {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check its RAID or LVM volume
           over: >-
-            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), check its rebuild, missing disk alert cleared
           action: >-
-            Reconnect or replace it. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter's
+            Reconnect or replace it; a controller's volume stays degraded until it shows a rebuild. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter's
             configuration.
           description: A RAID volume hides that a disk has died, until the next one does.
           runbook_url: /runbooks/SmartDiskGone

@@ -88,6 +88,7 @@ groups:
         while: ${exporters} == 0
         identity: [job, instance]
         healthy: ${exporters}
+        answers: ${exporters}
         removed: on () up
         labels:
           severity: critical
@@ -131,9 +132,13 @@ groups:
           unless on (job, instance)
           ${is_critical}
           unless on (instance)
-          label_replace(
-            max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
-            "instance", "$1", "node", "(.+)"
+          (
+            label_replace(
+              max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
+              "instance", "$1", "node", "(.+)"
+            )
+            # Each return starts the wait of the cluster's alerts anew.
+            unless on (instance) resets(${exporters}[1h]) >= 3
           )
           or
           absent(${exporters})
@@ -143,6 +148,7 @@ groups:
           unless on (job, instance) ALERTS{alertname="ExporterDown",severity="critical"}
         identity: [job, instance]
         healthy: ${exporters} or group(${exporters})
+        answers: ${exporters}
         # Also the chart's pod for backups.
         removed: on () up
         labels:
@@ -349,7 +355,7 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: ${if_vcio}
-            the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule
+            the exporter may not ask the firmware, throttling is not monitored. Add a udev rule
             {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data
             {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
             {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
@@ -358,8 +364,7 @@ groups:
             {{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared
           action: >-
             ${if_vcio}
-            With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host:
-            `echo 'KERNEL=="vcio", GROUP="video", MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger --name-match=vcio`.
+            With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `gjallarhorn-exporter explain pi`.
             {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
           description: >-
             The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.

@@ -33,6 +33,7 @@ groups:
         unless kubelet_volume_stats_used_bytes == 0
       percent_failed: |-
         100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m]))
+    recorded: [ready_pods]
     rules:
       - alert: KubeNodeDown
         # A node that was drained for maintenance is down on purpose, and counts as removed.
@@ -109,14 +110,8 @@ groups:
         condition: |-
           kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0
         identity: [namespace, app]
-        healthy: |-
-          (
-            ${ready_pods}
-          ) > 0
-          unless on (namespace, app) (
-            resets((${ready_pods})[10m:15s]) > 0
-            and min_over_time((${ready_pods})[3m:15s]) == 0
-          )
+        healthy: ${ready_pods} > 0
+        answers: ${ready_pods}
         removed: ${app_gone}
         labels:
           severity: warning

@@ -83,48 +83,6 @@ groups:
             The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink.
           runbook_url: /runbooks/PiSoftTempLimit
 
-      # For boards that need their fan. Without this rule, the alerts about heat name a fan that stands still.
-      - alert: PiFanStalled
-        for: 5m
-        expr: rpi_fan_stalled == 1
-        identity: [job, instance, fan]
-        healthy: rpi_fan_stalled
-        removed: on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            {{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning. Check its plug
-          over: >-
-            {{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared
-          action: >-
-            Look at the fan. If it does not spin, check its plug and whether something blocks it.
-          description: >-
-            The fan is switched on but does not turn, so the CPU may overheat.
-          runbook_url: /runbooks/PiFanStalled
-
-      # For a Pi 5 with the active cooler: the bootloader ignores a fan that does not spin at boot, and nothing else reports it.
-      - alert: PiFanGone
-        for: 15m
-        expr: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
-        # A renamed target has no past.
-        while: rpi_fan_expected == 0 and on (job, instance) ${lasted} < 23 * 3600
-        identity: [job, instance]
-        healthy: rpi_fan_expected == 1
-        removed: rpi_fan_expected == 0
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            {{ stripPort $labels.instance }}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot
-          over: >-
-            {{ stripPort $labels.instance }}: missing fan alert cleared
-          action: >-
-            Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.
-          description: >-
-            This board had a fan within the last day and has now booted without it.
-          runbook_url: /runbooks/PiFanGone
-
       # For a Pi 5 with disks: an early warning before PiUnderVoltage.
       - alert: PiSupplyLow
         numbers: {volts: 4.8, clears_above_by: 0.05}
@@ -190,28 +148,6 @@ groups:
           description: >-
             The board's power chip records why it last reset the board.
           runbook_url: /runbooks/PiResetByPower
-
-      # For boards that need the right time before they have a network.
-      - alert: PiRtcCellLow
-        numbers: {volts: 2.4}
-        settings: {threshold: volts, limits: {volts: 1.5 to 3.2 V}}
-        for: 1h
-        expr: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < ${volts}
-        identity: [job, instance]
-        healthy: rpi_rtc_battery_volts > 0.5
-        removed: rpi_rtc_battery_volts <= 0.5
-        labels:
-          severity: info
-        annotations:
-          summary: >-
-            {{ stripPort $labels.instance }}: clock battery at {{ printf "%.1f" $value }} V, the time is lost without power. Replace it
-          over: >-
-            {{ stripPort $labels.instance }}: clock battery alert cleared
-          action: >-
-            Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
-          description: >-
-            The battery that keeps the clock running while the board is off is almost empty.
-          runbook_url: /runbooks/PiRtcCellLow
 
       # For those who change kernels and udev rules: names the sensor that an update took away, earlier than SourceStale.
       - alert: PiSensorLost

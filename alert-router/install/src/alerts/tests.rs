@@ -26,14 +26,16 @@ fn alerts_in<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
 }
 
 #[test]
-fn without_settings_the_files_have_the_essential_rules_in_one_group() {
+fn without_settings_the_files_have_the_default_rules_in_two_groups() {
     let example = Source::parse(include_str!("../../../../deploy/debian/alerts.yaml")).unwrap();
     let files = example.rule_files().unwrap();
     assert!(files == rule_files("/no/such/alerts.yaml".as_ref()).unwrap());
-    let shipped = || gjallarhorn_release::rule_files().filter(|(set, ..)| *set == "essential");
+    let is_default = |set, name| set != "optional" && (set, name) != ("house", "hosts");
+    let shipped =
+        || gjallarhorn_release::rule_files().filter(|(set, name, _)| is_default(*set, *name));
     assert_eq!(
         Vec::from_iter(files.iter().map(|file| file.name.clone())),
-        Vec::from_iter(shipped().map(|(_, name, _)| format!("{name}.yaml")))
+        Vec::from_iter(shipped().map(|(set, name, _)| super::source::file_name(set, name)))
     );
     let text: String = files.iter().map(|file| file.text.as_str()).collect();
     let alerts = alerts_in([text.as_str()].into_iter());
@@ -42,7 +44,7 @@ fn without_settings_the_files_have_the_essential_rules_in_one_group() {
         text.matches("      rules: gjallarhorn\n").count(),
         alerts.len()
     );
-    assert_eq!(text.matches("\n- name: ").count(), 1);
+    assert_eq!(text.matches("\n- name: ").count(), 2);
     assert!(
         text.contains("  # PiTooHot, from rules/source/essential/pi.yaml\n  - alert: PiTooHot\n")
     );
@@ -140,17 +142,21 @@ fn values_are_read_as_people_type_them() {
     );
 }
 
-/// The chart is tested with the same file.
 #[test]
-fn both_names_of_the_key_for_other_exporters_add_the_same_files() {
-    let names = |text| -> Vec<String> {
-        let files = Source::parse(text).unwrap().rule_files().unwrap();
-        files.into_iter().map(|file| file.name).collect()
-    };
-    let both = names("house: [stores, disks]");
-    assert!(both.contains(&"house-disks.yaml".to_owned()));
-    assert_eq!(names("other_exporters: [stores, disks]"), both);
-    assert_eq!(names("house: stores\nOther-Exporters: disks"), both);
+fn the_rules_for_other_exporters_are_loaded_whatever_their_key_names() {
+    let files = |text| Source::parse(text).unwrap().rule_files().unwrap();
+    let default = files("alerts: {}");
+    assert!(
+        default
+            .iter()
+            .any(|file| file.text.contains("- alert: FluxStuck\n"))
+    );
+    for text in [
+        "house: stores\nOther-Exporters: disks",
+        "other_exporters: all",
+    ] {
+        assert!(files(text) == default, "{text}");
+    }
 }
 
 #[test]

@@ -224,6 +224,10 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- if not $paths }}
 {{- fail "the chart has no alert rules, because its symbolic links are missing. Install the chart that `make push` has pushed" }}
 {{- end }}
+{{- /* kube-prometheus-stack has its own rules for what kubernetes and watchers are about. */}}
+{{- range $path, $_ := .root.Files.Glob "files/house-rules/*.yaml" }}
+{{- if not (has (base $path) (list "hosts.yaml" "kubernetes.yaml" "watchers.yaml")) }}{{ $paths = append $paths $path }}{{ end }}
+{{- end }}
 {{- range $key := list "other_exporters" "optional" }}
 {{- $set := replace "other_exporters" "house" $key }}
 {{- $files := get $rules $key | default list }}

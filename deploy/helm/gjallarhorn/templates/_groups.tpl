@@ -1,6 +1,6 @@
 {{/*
 Each rule file has its own copy of the rules that remember alerts. To save space and CPU time, several files here share one
-copy in one group. The essential files make two groups, because `kubectl apply` takes no object above 256 KiB.
+copy in one group. The default files make three groups, because `kubectl apply` takes no object above 256 KiB.
 
 Sets each of `paths` in `into` to its groups. The last file of a group has it, and the others have none. Their objects stay, because
 `kubectl apply` and Argo CD would not delete them, with the rules that they had before.
@@ -8,9 +8,12 @@ Sets each of `paths` in `into` to its groups. The last file of a group has it, a
 {{- define "gjallarhorn.groups" }}
 {{- $bundles := dict }}{{ $own := "^gjallarhorn:(check|term)" }}
 {{- range sortAlpha .paths }}
-{{- $name := ternary "storage" (dir .) (regexMatch "^files/rules/(backup|datasets|smart|zfs)" .) }}
-{{- /* It has no rules, so it must not be the last file of a group. */}}
-{{- if eq . "files/house-rules/hosts.yaml" }}{{ $name = "files/rules" }}{{ end }}
+{{- $name := dir . }}
+{{- if regexMatch "^files/rules/(backup|datasets|zfs)" . }}{{ $name = "storage" }}
+{{- /* hosts.yaml has no rules, so it must not be the last file of a group. */}}
+{{- else if regexMatch "^files/(rules/(datastore|microk8s|node|quorum)|house-rules/(certificates|gitops|hosts|stores))" . }}{{ $name = "cluster" }}
+{{- else if regexMatch "^files/house-rules/(disks|ipmi)" . }}{{ $name = "files/rules" }}
+{{- end }}
 {{- $_ := set $bundles $name (append (get $bundles $name | default list) .) }}{{ $_ = set $.into . list }}
 {{- end }}
 {{- range $paths := $bundles }}

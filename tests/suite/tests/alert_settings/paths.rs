@@ -60,7 +60,8 @@ fn of_folders(folders: &[&Path]) -> Result<Vec<String>> {
 
 /// What a Prometheus gets from the exporter's package, with the lines of docs/rules.md.
 fn of_package() -> Result<Vec<String>> {
-    let alerts = of_folders(&[&checkout().join("rules/essential")])?;
+    let rules = checkout().join("rules");
+    let alerts = of_folders(&[&rules.join("essential"), &rules.join("house")])?;
     assert!(alerts.iter().any(|name| name.contains("HostMemoryLow")));
     Ok(alerts)
 }
@@ -75,19 +76,18 @@ fn the_programs_write_the_same_default_alerts_as_the_package_has() -> Result<()>
         // `setup` of earlier releases wrote these.
         "house: [hosts]",
         "other_exporters: [hosts]",
+        "other_exporters: all",
     ] {
         assert_eq!(of_groups(&of_router(settings)?), default, "{settings}");
     }
-    let all = of_groups(&of_router("other_exporters: all")?);
     for flags in [&[][..], &["--plain"]] {
         let folder = temporary()?;
         let rules = Program::new("rules", program("gjallarhorn-exporter")?).arg("rules");
         rules.arg(folder.path()).args(flags).run(TIMEOUT)?;
-        assert_eq!(of_folders(&[folder.path()])?, default, "{flags:?}");
         // Prometheus does not start without a file that `rule_files` names.
         let house = folder.path().join("house");
         assert!(house.join("hosts.yaml").exists());
-        assert_eq!(of_folders(&[folder.path(), &house])?, all, "{flags:?}");
+        assert_eq!(of_folders(&[folder.path(), &house])?, default, "{flags:?}");
     }
     Ok(())
 }
@@ -95,7 +95,13 @@ fn the_programs_write_the_same_default_alerts_as_the_package_has() -> Result<()>
 #[test]
 #[ignore = "needs Helm"]
 fn the_chart_and_kustomize_have_the_same_default_alerts_as_the_package() -> Result<()> {
-    let default = of_package()?;
+    // kube-prometheus-stack has its own rules for what these two files are about.
+    let mut default = of_package()?;
+    for (name, alert) in &gjallarhorn_daemon::catalogue::catalogue()?.alerts {
+        if ["kubernetes", "watchers"].contains(&alert.file.as_str()) {
+            default.retain(|loaded| !loaded.starts_with(&format!("\"{name}\"")));
+        }
+    }
     for values in ["alerts: {}", "other_exporters: [hosts]"] {
         let chart = of_chart(&helm()?, values)?;
         assert_eq!(of_groups(&chart), default, "the chart with {values}");

@@ -241,7 +241,7 @@ fn promtool_accepts_every_setting_and_the_chart_makes_the_same_rules() -> Result
 #[ignore = "needs Helm"]
 fn the_chart_reads_settings_as_the_router_does() -> Result<()> {
     let helm = helm()?;
-    let typed = "other_exporters: [hosts, disks]\nalerts: {PiHot: {hosts: {pi-2: 70 °C}}, PiSupplyLow: 4.70V, VoterLagging: 1000000, NodeSwapOn: Off, \
+    let typed = "other_exporters: [hosts, kubernetes, watchers]\nalerts: {PiHot: {hosts: {pi-2: 70 °C}}, PiSupplyLow: 4.70V, VoterLagging: 1000000, NodeSwapOn: Off, \
                  SmartDiskHot: {hard-disk-celsius: '50', for: 1h30m, severity: Critical}, BackupStaleLock: on, AppDown: {for: 1d}}";
     let times = "2 hrs|45 mins|1 wk|Daily|30m1h|1h1h|1,5 h|.5h|1H30M|5M30S|2000ms|0.01y|2\u{a0}h|1 hour, 2 min and 3 secs";
     let hosts = BTreeMap::from_iter(
@@ -252,7 +252,7 @@ fn the_chart_reads_settings_as_the_router_does() -> Result<()> {
     );
     let times = format!("alerts: {}", json!({"PiThrottled": {"hosts": hosts}}));
     for settings in ["alerts: {}", TANK_AND_PI, &times] {
-        assert_same(&helm, settings)?;
+        assert_same(&helm, &format!("{settings}\nother_exporters: all"))?;
     }
     assert_same(&helm, typed)?;
     let mistakes = include_str!("../../../../rules/tests/settings-mistakes.txt").lines();

@@ -7,7 +7,7 @@ use gjallarhorn_install::alerts::Source;
 use super::*;
 use crate::alert_settings::{helm, of_chart};
 
-const ALL_ON: &str = "house: all\noptional: all";
+const ALL_ON: &str = "other_exporters: all\noptional: all";
 const INTERVALS: Intervals = Intervals {
     scrape: 120,
     evaluation: 120,
@@ -92,7 +92,7 @@ fn every_alert_is_the_same_in_the_groups_of_setup_and_of_the_chart() -> Result<(
 #[test]
 #[ignore = "needs promtool and Helm"]
 fn an_alert_that_has_changed_its_file_has_evidence_in_joined_groups() -> Result<()> {
-    joined_rules_agree(|case| case.alert == "BackupVerifyFailed")
+    joined_rules_agree(|case| case.alert == "BackupStaleLock")
 }
 
 fn joined_rules_agree(is_included: fn(&Case) -> bool) -> Result<()> {
