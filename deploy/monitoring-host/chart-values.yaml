@@ -17,7 +17,7 @@ monitoring:
   dashboards: {enabled: false}
   rules:
     # Only the cluster's Prometheus has the series for these.
-    other_exporters: [kubernetes, certificates, gitops, stores, watchers]
+    other_exporters: [kubernetes, watchers]
     disabled:
       # They would report that this Prometheus scrapes no exporter and no router.
       - ExporterDown

@@ -22,7 +22,7 @@ spec:
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-0.alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-1.alertmanager-operated.monitoring:9093
     # Rules for kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
-    monitoring: {namespace: monitoring, rules: {other_exporters: [kubernetes, certificates, gitops, stores, watchers]}}
+    monitoring: {namespace: monitoring, rules: {other_exporters: [kubernetes, watchers]}}
     # A command in README.md turns this on, when the parts velero and offsite run.
     # Then you are notified if a backup is late or damaged.
     # backups: backup:
