@@ -6,6 +6,7 @@
     reason = "the commands and their output are the transcript of an installation"
 )]
 
+mod as_it_comes;
 mod backups;
 mod compose;
 mod dmz;
