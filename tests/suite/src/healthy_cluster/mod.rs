@@ -102,6 +102,12 @@ const PAGES: &[(&str, &str, &str, &str)] = &[
         "odin",
         "tests/suite/pages/smartctl_exporter.prom",
     ),
+    (
+        "ipmi",
+        "odin",
+        "odin",
+        "tests/suite/pages/ipmi_exporter.prom",
+    ),
     ("kubelet", "odin", "odin", "tests/suite/pages/kubelet.prom"),
     (
         "kube-state-metrics",
