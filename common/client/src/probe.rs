@@ -1,10 +1,12 @@
-//! Asks a server only for its status and its certificate, which may be expired or not trusted. It
-//! does not matter who answers, so the request must have no password.
+//! Asks a server only for the head of its response and its certificate, which may be expired or not
+//! trusted. It does not matter who answers, so the request must have no password.
 
 use std::convert::identity;
+use std::fmt;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use hyper::HeaderMap;
 use tokio::time::Instant;
 
 use crate::client::boxed;
@@ -14,13 +16,22 @@ use crate::route::Route;
 use crate::settings::Settings;
 use crate::tls::Tls;
 
-/// What a server answers.
-#[derive(Debug)]
+/// What a server answers. `Debug` shows the status.
 pub struct Probed {
     /// The status of its final response.
     pub status: u16,
+    /// The headers of that response.
+    pub headers: HeaderMap,
     /// Its certificate (DER), if it has TLS. Nothing of it is checked.
     pub certificate: Option<Vec<u8>>,
+}
+
+impl fmt::Debug for Probed {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.debug_struct("Probed")
+            .field("status", &self.status)
+            .finish_non_exhaustive()
+    }
 }
 
 /// Sends a request on a new connection, without a proxy. The body of the response is not read.
@@ -44,6 +55,7 @@ pub fn probe(
         let response = route.send(request, deadline).await?;
         Ok(Probed {
             status: response.status().as_u16(),
+            headers: response.headers().clone(),
             certificate: seen.get().cloned(),
         })
     })

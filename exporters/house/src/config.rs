@@ -17,7 +17,7 @@ pub struct Config {
     /// Probes of the way to the internet. There are none without this key.
     #[serde(deserialize_with = "with_defaults")]
     pub network: Option<Network>,
-    /// The websites to probe.
+    /// The websites to probe, and other services as `tcp://HOST:PORT`.
     pub websites: Vec<Website>,
     /// How often UPSes are read, and how often the network and the websites are probed.
     pub interval: Span<10, 3600>,
@@ -108,7 +108,7 @@ impl TryFrom<String> for UpsAddress {
     fn try_from(written: String) -> Result<UpsAddress, String> {
         let (name, server) = written.split_once('@').unwrap_or((&written, "localhost"));
         let is_name = !name.is_empty() && name.bytes().all(|byte| is_letter(byte) || byte == b'.');
-        match host_and_port(server, NUT_PORT).filter(|_| is_name) {
+        match host_and_port(server, Some(NUT_PORT)).filter(|_| is_name) {
             Some((host, port)) => Ok(UpsAddress {
                 name: name.to_owned(),
                 host,
@@ -122,12 +122,23 @@ impl TryFrom<String> for UpsAddress {
     }
 }
 
-/// The address of a website.
+/// How a service is asked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema)]
+pub enum Scheme {
+    /// For a page, without TLS.
+    Http,
+    /// For a page, with TLS.
+    Https,
+    /// Only whether its port accepts a connection.
+    Tcp,
+}
+
+/// The address of a website, or `tcp://HOST:PORT`.
 #[derive(Clone, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct Website {
-    /// Whether it uses TLS.
-    pub tls: bool,
+    /// How it is asked.
+    pub scheme: Scheme,
     /// The name of the host, or its address.
     pub host: String,
     /// The port.
@@ -140,13 +151,24 @@ impl Website {
     /// The value of the label `target`: the host and the path, without what is usual.
     #[must_use]
     pub(crate) fn target(&self) -> String {
-        let port = if self.port == usual_port(self.tls) {
+        if self.scheme == Scheme::Tcp {
+            return self.server();
+        }
+        let port = if Some(self.port) == self.scheme.usual_port() {
             String::new()
         } else {
             format!(":{}", self.port)
         };
         let path = self.path.split('?').next().unwrap_or_default();
         format!("{}{port}{}", self.host, path.trim_end_matches('/'))
+    }
+
+    /// `HOST:PORT` or `[IPV6]:PORT`.
+    pub(crate) fn server(&self) -> String {
+        match self.host.contains(':') {
+            true => format!("[{}]:{}", self.host, self.port),
+            false => format!("{}:{}", self.host, self.port),
+        }
     }
 }
 
@@ -156,35 +178,54 @@ impl fmt::Debug for Website {
     }
 }
 
-fn usual_port(tls: bool) -> u16 {
-    if tls { 443 } else { 80 }
+impl Scheme {
+    fn usual_port(self) -> Option<u16> {
+        match self {
+            Scheme::Http => Some(80),
+            Scheme::Https => Some(443),
+            Scheme::Tcp => None,
+        }
+    }
 }
+
+const WEBSITE_FORM: &str =
+    "a website is written as `https://cloud.example.org` or `https://cloud.example.org/path`";
+const PORT_FORM: &str = "a port is written as `tcp://HOST:PORT`, such as `tcp://nas:445`";
 
 impl TryFrom<String> for Website {
     type Error = String;
 
+    /// An error repeats at most a host and a port, because the rest may be a secret.
     fn try_from(written: String) -> Result<Website, String> {
-        let advice = || "a website is written as `https://cloud.example.org` or `https://cloud.example.org/path`";
-        let (scheme, rest) = written.split_once("://").ok_or_else(advice)?;
-        let tls = match scheme {
-            "https" => true,
-            "http" => false,
-            _ => return Err(advice().to_owned()),
+        let (scheme, rest) = match written.split_once("://") {
+            Some(("https", rest)) => (Scheme::Https, rest),
+            Some(("http", rest)) => (Scheme::Http, rest),
+            Some(("tcp", rest)) => (Scheme::Tcp, rest),
+            None if host_and_port(&written, None).is_some() => {
+                return Err(format!(
+                    "write `tcp://{written}` to watch this port, or `http://{written}` or \
+                     `https://{written}` for a website"
+                ));
+            }
+            _ => return Err(format!("{WEBSITE_FORM}, and {PORT_FORM}")),
         };
+
         let (server, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
         let path = if path.starts_with('/') {
             path.to_owned()
         } else {
             format!("/{path}")
         };
-        let is_path = path
-            .bytes()
-            .all(|byte| byte.is_ascii_graphic() && byte != b'#');
-        let (host, port) = host_and_port(server, usual_port(tls))
+        let is_plain = |byte: u8| byte.is_ascii_graphic() && byte != b'#';
+        let (is_path, form) = match scheme {
+            Scheme::Tcp => (path == "/", PORT_FORM),
+            Scheme::Http | Scheme::Https => (path.bytes().all(is_plain), WEBSITE_FORM),
+        };
+        let (host, port) = host_and_port(server, scheme.usual_port())
             .filter(|_| is_path)
-            .ok_or_else(advice)?;
+            .ok_or(form)?;
         Ok(Website {
-            tls,
+            scheme,
             host,
             port,
             path,
@@ -193,9 +234,9 @@ impl TryFrom<String> for Website {
 }
 
 /// The host and the port of `HOST`, `HOST:PORT`, `[IPV6]` or `[IPV6]:PORT`.
-fn host_and_port(text: &str, usual: u16) -> Option<(String, u16)> {
+fn host_and_port(text: &str, usual: Option<u16>) -> Option<(String, u16)> {
     let (host, port) = address::host_and_port(text)?;
-    let port = port.unwrap_or(usual);
+    let port = port.or(usual)?;
     let is_host = host.parse::<IpAddr>().is_ok() || Name::try_from(host.to_owned()).is_ok();
     (is_host && port != 0).then(|| (host.to_owned(), port))
 }
@@ -262,6 +303,24 @@ mod tests {
                 "{bad}"
             );
         }
+    }
+
+    #[test]
+    fn a_port_is_written_with_tcp_and_its_number() {
+        let target = |text: &str| Website::try_from(text.to_owned()).map(|port| port.target());
+        assert_eq!(target("tcp://nas:80/").unwrap(), "nas:80");
+        assert_eq!(target("tcp://[fd00::1]:445").unwrap(), "[fd00::1]:445");
+        for bad in [
+            "tcp://nas",
+            "tcp://nas:0",
+            "tcp://nas:445/share",
+            "smb://nas",
+            "nas",
+        ] {
+            assert!(target(bad).unwrap_err().contains(PORT_FORM), "{bad}");
+        }
+        assert!(error("websites: [odin:5432]").contains("write `tcp://odin:5432`"));
+        assert!(!target("odin:80/?secret").unwrap_err().contains("secret"));
     }
 
     #[test]

@@ -19,6 +19,11 @@ const DRAINING_BELOW: f64 = 0.8;
 /// The same for a UPS that also says that its battery is low.
 const LOW_BELOW: f64 = 0.9;
 
+/// What to do about a website that is "login only".
+const LOGIN_ADVICE: &str = "  Behind a login, an app that is down is not noticed. Under `websites`, list instead a path\n  \
+                            that needs no login, or the app's own address or tcp://HOST:PORT. If the website has\n  \
+                            only moved, as to www., list the address at which a browser ends.\n";
+
 /// The whole text.
 pub(crate) fn text(house: &House, now: Timestamp) -> String {
     let mut out = String::new();
@@ -32,8 +37,10 @@ pub(crate) fn text(house: &House, now: Timestamp) -> String {
         if let Some((taken, probes)) = probes {
             let _ = writeln!(out, "\n{title} (probed {})", ago(now.since(*taken)));
             for found in probes {
-                let status = readings.statuses.get(&(found.target.clone(), found.how));
-                probe(found, status.copied(), now, &mut out);
+                probe(found, now, &mut out);
+            }
+            if probes.iter().any(|probe| probe.is_login) {
+                out.push_str(LOGIN_ADVICE);
             }
         }
     }
@@ -123,6 +130,8 @@ fn ups_text(ups: &Ups) -> String {
     let is_draining = has(Flag::Discharging) && (is_low || says_low) && !has(Flag::Calibrating);
     let state = if has(Flag::OnBattery) || is_draining {
         "ON BATTERY"
+    } else if has(Flag::Bypass) || has(Flag::Overloaded) || has(Flag::Off) {
+        "PROTECTS NOTHING"
     } else if has(Flag::Online) {
         "on mains"
     } else {
@@ -146,17 +155,14 @@ fn ups_text(ups: &Ups) -> String {
     text
 }
 
-fn probe(probe: &Probe, status: Option<u16>, now: Timestamp, out: &mut String) {
-    let outcome = match &probe.outcome {
-        Ok(took) => format!("answers within {} ms", took.as_millis() + 1),
-        Err(error) => format!("FAILS: {error}"),
-    };
-    let how = match status {
-        Some(status @ 300..) if probe.outcome.is_ok() => format!(
-            "{} {status}: a login or redirect proves nothing about the app behind it",
-            probe.how
-        ),
-        _ => probe.how.to_owned(),
+fn probe(probe: &Probe, now: Timestamp, out: &mut String) {
+    let outcome = match (&probe.outcome, probe.status) {
+        (Err(error), _) => format!("FAILS: {error}"),
+        (Ok(_), Some(status @ 400..)) if probe.is_login => {
+            format!("login only: it answers with the status {status}")
+        }
+        (Ok(_), _) if probe.is_login => "login only: it redirects to another host".to_owned(),
+        (Ok(took), _) => format!("answers within {} ms", took.as_millis() + 1),
     };
     let expiry = probe
         .expiry
@@ -166,5 +172,5 @@ fn probe(probe: &Probe, status: Option<u16>, now: Timestamp, out: &mut String) {
         });
     let name = format!("{:<9}{}", probe.layer.word(), probe.target);
     let expiry = expiry.unwrap_or_default();
-    line(&name, &format!("{outcome} ({how}){expiry}"), out);
+    line(&name, &format!("{outcome} ({}){expiry}", probe.how), out);
 }

@@ -14,7 +14,7 @@ use gjallarhorn_service::role::{Poll, Propose, Role};
 use gjallarhorn_service::setup::{ConfigFile, Edit, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
-use crate::config::Config;
+use crate::config::{Config, Scheme, Website};
 use crate::explain;
 use crate::families::TABLE;
 use crate::role::{ECC, EXT4, House, NETWORK, UPS, WEBSITES};
@@ -56,6 +56,8 @@ impl Exporter for HouseExporter {
             1 => Some(format!("1 {one}")),
             count => Some(format!("{count} {many}")),
         };
+        let is_port = |website: &&Website| website.scheme == Scheme::Tcp;
+        let ports = config.websites.iter().filter(is_port).count();
         let found = [
             counted(
                 filesystems::devices(&root)?.len(),
@@ -68,7 +70,8 @@ impl Exporter for HouseExporter {
                 .network
                 .as_ref()
                 .map(|_| "the internet connection".to_owned()),
-            counted(config.websites.len(), "website", "websites"),
+            counted(config.websites.len() - ports, "website", "websites"),
+            counted(ports, "port", "ports"),
         ];
         let found: Vec<String> = found.into_iter().flatten().collect();
         if found.is_empty() {

@@ -30,12 +30,19 @@ families! {
     pub UPS_LOAD = gauge "house_ups_load_ratio" Ratio [ups];
 
     /// Whether the target answers (1) or not (0): the gateway (`gateway`), an address outside
-    /// (`internet`), a DNS server (`dns`) or a website (`web`).
+    /// (`internet`), a DNS server (`dns`), a website (`web`) or a port (`tcp`). No sample for a
+    /// website that shows only a login.
     pub PROBE_SUCCESS = gauge "house_probe_success" None [layer: Layer::WORDS, target];
     /// How long the answer took. No sample if there was none.
     pub PROBE_DURATION = gauge "house_probe_duration_seconds" Seconds [layer: Layer::WORDS, target];
-    /// When the certificate of the website ends, also if it is expired or not trusted. No sample if
-    /// it is for another name.
+    /// 1 if the website answers with 401 or 403, or redirects to another host, so that nothing is
+    /// known about the app behind it. No sample otherwise.
+    pub LOGIN_ONLY = gauge "house_website_login_only" None [target];
+    /// The HTTP status of the website after its redirects. No sample if the last request got no
+    /// answer, or a certificate for another name.
+    pub WEBSITE_STATUS = gauge "house_website_status" None [target];
+    /// When the certificate of the website ends, also if it is expired or not trusted; the earliest
+    /// of those on the way of its redirects. No sample if it is for another name.
     pub CERTIFICATE_EXPIRY = gauge "house_certificate_expiry_timestamp_seconds" Seconds [target];
 }
 

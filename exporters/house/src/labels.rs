@@ -3,7 +3,7 @@
 use gjallarhorn_metrics::label_values;
 
 label_values! {
-    /// What a probe reaches. Each one needs those before it.
+    /// What a probe reaches. The first three are the way to the internet, from the inside out.
     pub enum Layer {
         /// The gateway of the house.
         Gateway = "gateway",
@@ -13,6 +13,8 @@ label_values! {
         Dns = "dns",
         /// A website.
         Web = "web",
+        /// A port of another service.
+        Tcp = "tcp",
     }
 }
 

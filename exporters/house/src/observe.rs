@@ -1,13 +1,13 @@
 //! Makes samples of what was read. A missing value gives no sample.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use gjallarhorn_metrics::Snapshot;
 
 use crate::families::{
     CERTIFICATE_EXPIRY, ECC_REPORTED, FILESYSTEM_ERRORS, FILESYSTEM_INFO, FILESYSTEM_LAST_ERROR,
-    PROBE_DURATION, PROBE_SUCCESS, UPS_CHARGE, UPS_LOAD, UPS_RUNTIME, UPS_STATUS, UPS_UP,
+    LOGIN_ONLY, PROBE_DURATION, PROBE_SUCCESS, UPS_CHARGE, UPS_LOAD, UPS_RUNTIME, UPS_STATUS,
+    UPS_UP, WEBSITE_STATUS,
 };
 use crate::labels::Flag;
 use crate::parse::nut::Ups;
@@ -61,7 +61,7 @@ pub(crate) fn ups(name: &str, ups: Option<&Ups>) -> Snapshot {
 }
 
 /// The outcome of probes. Those of one target, such as `http://` and `https://` of one host, have
-/// one series, and it shows the worst of them.
+/// one series, and it shows the worst of them: one that fails, else a login, else the slowest.
 #[must_use]
 pub(crate) fn probes(probes: &[Probe]) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
@@ -72,11 +72,22 @@ pub(crate) fn probes(probes: &[Probe]) -> Snapshot {
         }
         let is_same = |probe: &&Probe| probe.layer == *layer && probe.target == *target;
         let all = || probes.iter().filter(is_same);
-        let took = all().try_fold(Duration::ZERO, |longest, probe| {
-            Some(longest.max(*probe.outcome.as_ref().ok()?))
-        });
-        samples.push(&PROBE_SUCCESS, [layer.word(), target], took.is_some());
-        samples.push_some(&PROBE_DURATION, [layer.word(), target], took);
+        let badness = |probe: &&Probe| {
+            let took = probe.outcome.as_ref().ok().copied();
+            (took.is_none(), probe.is_login, took)
+        };
+        let Some(worst) = all().max_by_key(badness) else {
+            continue;
+        };
+
+        if worst.is_login {
+            samples.push(&LOGIN_ONLY, [target], true);
+        } else {
+            let took = worst.outcome.as_ref().ok().copied();
+            samples.push(&PROBE_SUCCESS, [layer.word(), target], took.is_some());
+            samples.push_some(&PROBE_DURATION, [layer.word(), target], took);
+        }
+        samples.push_some(&WEBSITE_STATUS, [target], worst.status.map(u64::from));
         let expiry = all().filter_map(|probe| probe.expiry).min();
         samples.push_some(&CERTIFICATE_EXPIRY, [target], expiry);
     }

@@ -50,8 +50,6 @@ pub(crate) struct Readings {
     pub(crate) upses: BTreeMap<String, (Timestamp, Ups)>,
     pub(crate) network: Option<(Timestamp, Vec<Probe>)>,
     pub(crate) websites: Option<(Timestamp, Vec<Probe>)>,
-    /// The good status of each website, by the `target` and `how` of its probe.
-    pub(crate) statuses: BTreeMap<(String, &'static str), u16>,
     /// The last gateway in the routes of the host. When its cable is unplugged, the route is gone
     /// too.
     gateway: Option<IpAddr>,
@@ -171,26 +169,12 @@ impl House {
         is_unknown.then(|| Failure::new(FailureKind::Denied, "ping", &gateway.target).because(why))
     }
 
-    /// Probes the websites.
+    /// Probes the websites and the ports.
     pub(crate) fn probe_websites(&self, now: Timestamp) -> Result<(), Failure> {
-        let statuses = Mutex::new(BTreeMap::new());
-        let probes = network::all(&self.config.websites, |website| {
-            let (website::Answer { outcome, expiry }, status) = website::ask(website);
-            let how = if website.tls { "HTTPS" } else { "HTTP" };
-            lock(&statuses).extend(status.map(|status| ((website.target(), how), status)));
-            Probe {
-                layer: Layer::Web,
-                target: website.target(),
-                how,
-                outcome,
-                expiry,
-            }
-        })?;
+        let probes = network::all(&self.config.websites, website::ask)?;
         self.results
             .put(WEBSITES, "", now, observe::probes(&probes));
-        let mut readings = lock(&self.readings);
-        readings.websites = Some((now, probes));
-        readings.statuses = std::mem::take(&mut lock(&statuses));
+        lock(&self.readings).websites = Some((now, probes));
         Ok(())
     }
 }

@@ -3,6 +3,7 @@
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::TcpListener;
+use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
@@ -177,13 +178,12 @@ fn the_router_is_remembered_when_its_route_is_gone() {
 #[test]
 fn a_router_that_cannot_be_asked_is_not_called_dead() {
     let probe = |how, outcome| {
-        [Probe {
-            layer: Layer::Gateway,
-            target: "192.168.1.1".into(),
+        [Probe::new(
+            Layer::Gateway,
+            "192.168.1.1".into(),
             how,
             outcome,
-            expiry: None,
-        }]
+        )]
     };
     let silent = || Err(std::io::ErrorKind::TimedOut.into());
     let stage = Host::new(&[]).stage("");
@@ -207,54 +207,158 @@ fn a_router_that_cannot_be_asked_is_not_called_dead() {
     );
 }
 
-/// A role that has probed these paths of a server, which answers with the status at their end.
-fn probed(paths: &[&str]) -> (String, String) {
+/// The status and the headers of a website's response to a request.
+fn response(request: &str) -> String {
+    let path = request.split(' ').nth(1).unwrap();
+    match path.trim_start_matches(['/', '?']).split_once('/') {
+        Some(("hops", "0")) => "200 x".to_owned(),
+        Some(("hops", left)) => format!("307 x\r\nLocation: {}", left.parse::<u8>().unwrap() - 1),
+        Some(("to", status)) => format!("302 x\r\nLocation: /is/{status}?secret#top"),
+        Some(("away", _)) => "302 x\r\nLocation: //127.0.0.2:1/secret".to_owned(),
+        Some(("cookie", _)) if request.contains("cookie: a=secret; b=2\r\n") => "200 x".to_owned(),
+        Some(("cookie", _)) => {
+            format!("302 x\r\nSet-Cookie: a=secret; Path=/\r\nSet-Cookie: b=2\r\nLocation: {path}")
+        }
+        Some(("is", status)) => format!("{} x", &status[..3]),
+        _ => panic!("{request}"),
+    }
+}
+
+/// Probes these paths of that website, which expects this many requests. Returns the samples
+/// without their labels, and the text of `explain`.
+fn probed(paths: &[&str], requests: usize) -> (String, String) {
     let server = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = server.local_addr().unwrap();
     let urls = Vec::from_iter(paths.iter().map(|path| format!("http://{address}{path}")));
     let stage = Host::new(&[]).stage(&format!("websites: {urls:?}"));
-    thread::scope(|scope| {
-        scope.spawn(|| {
-            for client in server.incoming().take(paths.len()) {
-                let (mut client, mut request) = (client.unwrap(), [0; 1024]);
-                let length = client.read(&mut request).unwrap();
-                let request = String::from_utf8_lossy(&request[..length]);
-                let path = request.split(' ').nth(1).unwrap();
-                let response = format!("HTTP/1.1 {} x\r\n\r\n", &path[path.len() - 3..]);
-                client.write_all(response.as_bytes()).unwrap();
-            }
-        });
-        stage.round(WEBSITES, at(0)).unwrap();
+    let (served, count) = mpsc::channel();
+    thread::spawn(move || {
+        for client in server.incoming().take(requests + 1) {
+            let (mut client, mut request) = (client.unwrap(), [0; 1024]);
+            let length = client.read(&mut request).unwrap();
+            let response = response(&String::from_utf8_lossy(&request[..length]));
+            served.send(()).unwrap();
+            let response = format!("HTTP/1.1 {response}\r\n\r\n");
+            client.write_all(response.as_bytes()).unwrap();
+        }
     });
-    (stage.page(at(1)), stage.role.explain(at(1)))
+    stage.round(WEBSITES, at(0)).unwrap();
+    assert_eq!(count.try_iter().count(), requests, "{paths:?}");
+
+    let (page, text) = (stage.page(at(1)), stage.role.explain(at(1)));
+    assert!(!format!("{page}{text}").contains("secret"), "{page}{text}");
+    let mut found = Vec::new();
+    for sample in samples(&page) {
+        let (name, rest) = sample.split_once('{').unwrap();
+        found.push(format!("{name}{}", rest.split_once('}').unwrap().1));
+    }
+    (found.join(", "), text)
 }
 
+const UP: &str = "house_probe_success 1";
+const DOWN: &str = "house_probe_success 0";
+const LOGIN: &str = "house_website_login_only 1";
+
 #[test]
-fn a_login_is_not_taken_for_the_app_behind_it() {
-    for (path, told) in [
-        ("/302", "ms (HTTP 302: a login or redirect proves nothing"),
-        ("/401", "ms (HTTP 401: a login or redirect proves nothing"),
-        ("/200", "ms (HTTP)\n"),
-        ("/502", "FAILS: it answers with the status 502 (HTTP)\n"),
+fn the_last_answer_on_the_same_host_is_judged() {
+    for (path, requests, verdict, status, told) in [
+        ("/is/200?secret", 1, UP, 200, " ms (HTTP)\n"),
+        ("/to/204", 2, UP, 204, " ms (HTTP)\n"),
+        ("/cookie/", 2, UP, 200, " ms (HTTP)\n"),
+        ("/hops/10", 11, UP, 200, " ms (HTTP)\n"),
+        (
+            "/hops/11",
+            11,
+            DOWN,
+            307,
+            "FAILS: it redirects more than 10 times",
+        ),
+        (
+            "/to/502",
+            2,
+            DOWN,
+            502,
+            "FAILS: it answers with the status 502",
+        ),
+        (
+            "/is/404",
+            1,
+            DOWN,
+            404,
+            "FAILS: it answers with the status 404",
+        ),
+        (
+            "/is/302",
+            1,
+            DOWN,
+            302,
+            "FAILS: it redirects without a valid",
+        ),
+        (
+            "/is/401",
+            1,
+            LOGIN,
+            401,
+            "login only: it answers with the status 401",
+        ),
+        (
+            "/to/403",
+            2,
+            LOGIN,
+            403,
+            "login only: it answers with the status 403",
+        ),
+        (
+            "/away/",
+            1,
+            LOGIN,
+            302,
+            "login only: it redirects to another host",
+        ),
     ] {
-        let (_, text) = probed(&[path]);
+        let (samples, text) = probed(&[path], requests);
+        assert_eq!(
+            samples,
+            format!("{verdict}, house_website_status {status}"),
+            "{path}"
+        );
         assert!(text.contains(told), "{text}");
+        assert_eq!(text.contains("list instead"), verdict == LOGIN, "{text}");
     }
 }
 
 /// As `http://` and `https://` of one host, these differ in nothing that the label has.
 #[test]
-fn two_websites_with_one_label_work_only_if_both_do() {
-    for (paths, success) in [
-        (["/?301", "/?502"], " 0"),
-        (["/?502", "/?301"], " 0"),
-        (["/?301", "/?200"], " 1"),
+fn of_two_websites_with_one_label_the_worst_counts() {
+    for (better, worse, verdict) in [
+        (200, 502, DOWN),
+        (401, 502, DOWN),
+        (200, 401, LOGIN),
+        (200, 200, UP),
     ] {
-        let (page, _) = probed(&paths);
-        let samples = samples(&page);
-        assert!(
-            samples.len() == 1 && samples[0].ends_with(success),
-            "{page}"
-        );
+        let (one, other) = (format!("/?is/{better}"), format!("/?is/{worse}"));
+        for paths in [[&*one, &*other], [&*other, &*one]] {
+            let expected = format!("{verdict}, house_website_status {worse}");
+            assert_eq!(probed(&paths, 2).0, expected, "{paths:?}");
+        }
     }
+}
+
+#[test]
+fn a_port_is_up_while_it_accepts_connections() {
+    let server = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = server.local_addr().unwrap();
+    let stage = Host::new(&[]).stage(&format!("websites: ['tcp://{address}']"));
+    let labels = format!("{{layer=\"tcp\",target=\"{address}\"}}");
+
+    stage.round(WEBSITES, at(0)).unwrap();
+    let page = stage.page(at(1));
+    assert_eq!(samples(&page), [format!("house_probe_success{labels} 1")]);
+    assert!(page.contains(&format!("house_probe_duration_seconds{labels} ")));
+
+    drop(server);
+    stage.round(WEBSITES, at(30)).unwrap();
+    let page = stage.page(at(31));
+    assert_eq!(samples(&page), [format!("house_probe_success{labels} 0")]);
+    assert!(!page.contains("_duration_"), "{page}");
 }

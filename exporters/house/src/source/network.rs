@@ -40,6 +40,30 @@ pub struct Probe {
     pub outcome: io::Result<Duration>,
     /// When the certificate ends, in seconds since 1970 UTC.
     pub expiry: Option<u64>,
+    /// The HTTP status of the answer to the last request.
+    pub status: Option<u16>,
+    /// Whether the answer came from a login, and so says nothing about the website.
+    pub is_login: bool,
+}
+
+impl Probe {
+    /// A probe that has found nothing but its outcome.
+    pub(crate) fn new(
+        layer: Layer,
+        target: String,
+        how: &'static str,
+        outcome: io::Result<Duration>,
+    ) -> Probe {
+        Probe {
+            layer,
+            target,
+            how,
+            outcome,
+            expiry: None,
+            status: None,
+            is_login: false,
+        }
+    }
 }
 
 /// The gateway in the routes of the host.
@@ -83,13 +107,7 @@ pub fn probe(layer: Layer, address: IpAddr, network: &Network) -> Probe {
             (if way == Way::Ping { "ping" } else { "TCP" }, outcome)
         }
     };
-    Probe {
-        layer,
-        target: address.to_string(),
-        how,
-        outcome,
-        expiry: None,
-    }
+    Probe::new(layer, address.to_string(), how, outcome)
 }
 
 /// Calls `probe` for [`AT_ONCE`] targets at the same time, so that one without an answer does not
@@ -145,14 +163,7 @@ mod tests {
             if *number < AT_ONCE {
                 together.wait();
             }
-            let outcome = Ok(Duration::ZERO);
-            Probe {
-                layer: Layer::Web,
-                target: number.to_string(),
-                how: "HTTP",
-                outcome,
-                expiry: None,
-            }
+            Probe::new(Layer::Web, number.to_string(), "HTTP", Ok(Duration::ZERO))
         };
         let targets: Vec<usize> = (0..100).collect();
         let probed: Vec<usize> = all(&targets, probe)

@@ -1,98 +1,152 @@
-//! Asks a website for a page, and reads its certificate even if it is expired or not trusted.
+//! Asks a website for a page, and reads its certificate even if it is expired or not trusted. Of
+//! other services, it only opens the port.
 //!
-//! Nothing that the website sends is used but its status and the end of its certificate, so it does
-//! not matter who answers.
+//! It does not matter who answers: a redirect is followed only on the same host. No error has a
+//! query or a `Location`, because they may contain a secret.
 
 use std::io;
 use std::time::Duration;
 
 use gjallarhorn_client::{Method, Probed, Request, probe};
 use gjallarhorn_service::{Failure, Timestamp, runtime};
-use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use rustls::client::verify_server_name;
 use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::server::ParsedCertificate;
+use url::Url;
 
-use crate::config::Website;
-use crate::parse::website::{expiry, is_good};
+use super::connection::{Connection, Deadline};
+use super::network::Probe;
+use crate::config::{Scheme, Website};
+use crate::labels::Layer;
+use crate::parse::website::{Cookies, expiry};
 
-/// How long a website may take.
+/// How long a website may take, with all its redirects.
 const TIMEOUT: Duration = Duration::from_secs(10);
-/// What browsers encode in a path besides what a configuration may not have.
-const ENCODED: &AsciiSet = &CONTROLS.add(b'"').add(b'<').add(b'>').add(b'`');
+/// The most redirects that are followed. The same address twice is no loop: the first answer may
+/// only have set a cookie.
+const REDIRECTS: usize = 10;
 
-/// What a website answers.
-#[derive(Debug)]
-pub(crate) struct Answer {
-    /// How long the answer took, or why there is no good one.
-    pub outcome: io::Result<Duration>,
-    /// When its certificate ends, in seconds since 1970 UTC.
-    pub expiry: Option<u64>,
+/// What the requests of one probe have seen, also if the last one failed.
+#[derive(Default)]
+struct Visit {
+    cookies: Cookies,
+    /// The status of the answer to the last request.
+    status: Option<u16>,
+    /// The earliest end of a certificate, in seconds since 1970 UTC.
+    expiry: Option<u64>,
 }
 
-/// Asks a website. Also returns the status, if it is a good one.
-///
-/// Each probe has its own settings for TLS, so that no session is resumed with an old certificate.
-pub(crate) fn ask(website: &Website) -> (Answer, Option<u16>) {
-    let began = Timestamp::now();
-    let failed = |error, expiry| {
-        let outcome = Err(error);
-        (Answer { outcome, expiry }, None)
-    };
-    let (status, certificate) = match get(website) {
-        Ok(Probed {
-            status,
-            certificate,
-        }) => (status, certificate.map(CertificateDer::from)),
-        Err(error) => return failed(error, None),
-    };
-    let is_foreign = |certificate| {
-        ServerName::try_from(website.host.as_str()).is_ok_and(|name| !is_for(certificate, &name))
-    };
-    // The end of such a certificate would end the alert about the website's own.
-    if certificate.as_ref().is_some_and(is_foreign) {
-        let why = "its certificate is for another name, so browsers refuse it";
-        return failed(io::Error::other(why), None);
-    }
-    let expiry = certificate.and_then(|certificate| expiry(&certificate));
-    if !is_good(status) {
-        let why = format!("it answers with the status {status}");
-        return failed(io::Error::other(why), expiry);
-    }
-    let outcome = Ok(began.elapsed());
-    (Answer { outcome, expiry }, Some(status))
+/// Who has answered in the end.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reached {
+    Service,
+    Login,
 }
 
-fn get(
-    Website {
-        tls,
-        host,
-        port,
-        path,
-    }: &Website,
-) -> io::Result<Probed> {
-    let host = if host.contains(':') {
-        format!("[{host}]")
-    } else {
-        host.clone()
+/// Asks a website, or opens a port.
+pub(crate) fn ask(website: &Website) -> Probe {
+    ask_within(website, TIMEOUT)
+}
+
+fn ask_within(website: &Website, timeout: Duration) -> Probe {
+    let (began, deadline) = (Timestamp::now(), Deadline::after(timeout));
+    let mut visit = Visit::default();
+    let (layer, how, reached) = match website.scheme {
+        Scheme::Http => (Layer::Web, "HTTP", visit.follow("http", website, deadline)),
+        Scheme::Https => (
+            Layer::Web,
+            "HTTPS",
+            visit.follow("https", website, deadline),
+        ),
+        Scheme::Tcp => {
+            let opened = Connection::open(&website.host, website.port, deadline);
+            (Layer::Tcp, "TCP", opened.map(|_| Reached::Service))
+        }
     };
-    let path = utf8_percent_encode(path, ENCODED);
-    let url = format!(
-        "{}://{host}:{port}{path}",
-        if *tls { "https" } else { "http" }
-    );
-    let asked = async {
-        probe(
-            Request::new(Method::GET, &url)?
+    Probe {
+        layer,
+        target: website.target(),
+        how,
+        is_login: matches!(reached, Ok(Reached::Login)),
+        outcome: reached.map(|_| began.elapsed()),
+        expiry: visit.expiry,
+        status: visit.status,
+    }
+}
+
+impl Visit {
+    /// Requests the page, follows its redirects, and judges the last answer.
+    fn follow(
+        &mut self,
+        scheme: &str,
+        website: &Website,
+        deadline: Deadline,
+    ) -> io::Result<Reached> {
+        let first = format!("{scheme}://{}{}", website.server(), website.path);
+        let mut url = Url::parse(&first).map_err(io::Error::other)?;
+        for _ in 0..=REDIRECTS {
+            let answer = self.get(&url, &website.host, deadline)?;
+            match answer.status {
+                301 | 302 | 303 | 307 | 308 => {}
+                ..=399 => return Ok(Reached::Service),
+                401 | 403 => return Ok(Reached::Login),
+                status => {
+                    let why = format!("it answers with the status {status}");
+                    return Err(io::Error::other(why));
+                }
+            }
+
+            let next = answer
+                .headers
+                .get("location")
+                .and_then(|location| url.join(&String::from_utf8_lossy(location.as_bytes())).ok())
+                .ok_or_else(|| io::Error::other("it redirects without a valid address"))?;
+            if next.host() != url.host() {
+                return Ok(Reached::Login);
+            }
+            url = next;
+        }
+        let why = format!("it redirects more than {REDIRECTS} times, as in a loop");
+        Err(io::Error::other(why))
+    }
+
+    /// Sends one request. Each has its own settings for TLS, so that no session is resumed with an
+    /// old certificate.
+    fn get(&mut self, url: &Url, host: &str, deadline: Deadline) -> io::Result<Probed> {
+        self.status = None;
+        let (left, cookies) = (
+            deadline.left()?,
+            self.cookies.header(url.scheme() == "https"),
+        );
+        let asked = async {
+            let mut request = Request::new(Method::GET, url.as_str())?
                 .header("accept", "*/*")?
-                .header("connection", "close")?,
-            TIMEOUT,
-        )
-        .await
-    };
-    runtime::block_on(async { Ok::<_, Failure>(asked.await) })
-        .map_err(io::Error::other)?
-        .map_err(io::Error::other)
+                .header("connection", "close")?;
+            if let Some(cookies) = &cookies {
+                request = request.header("cookie", cookies)?;
+            }
+            probe(request, left).await
+        };
+        let answer = runtime::block_on(async { Ok::<_, Failure>(asked.await) })
+            .map_err(io::Error::other)?
+            .map_err(io::Error::other)?;
+
+        if let Some(certificate) = answer.certificate.as_deref().map(CertificateDer::from) {
+            // The end of such a certificate would end the alert about the website's own.
+            if ServerName::try_from(host).is_ok_and(|name| !is_for(&certificate, &name)) {
+                let why = "its certificate is for another name, so browsers refuse it";
+                return Err(io::Error::other(why));
+            }
+            self.expiry = self.expiry.into_iter().chain(expiry(&certificate)).min();
+        }
+
+        self.status = Some(answer.status);
+        for header in answer.headers.get_all("set-cookie") {
+            self.cookies
+                .set(&String::from_utf8_lossy(header.as_bytes()));
+        }
+        Ok(answer)
+    }
 }
 
 /// Whether a certificate is for this name. An ingress without a certificate for a website sends one
@@ -121,7 +175,7 @@ mod tests {
     const OK: &str = "HTTP/1.1 200 OK\r\n\r\n";
 
     /// What `scheme://127.0.0.1` answers if `serve` handles its connection.
-    fn answer(scheme: &str, serve: impl FnOnce(TcpStream) + Send) -> Answer {
+    fn answer(scheme: &str, serve: impl FnOnce(TcpStream) + Send) -> Probe {
         let server = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!(
             "{scheme}://127.0.0.1:{}/status",
@@ -129,7 +183,7 @@ mod tests {
         );
         thread::scope(|scope| {
             scope.spawn(move || serve(server.accept().unwrap().0));
-            ask(&Website::try_from(url).unwrap()).0
+            ask(&Website::try_from(url).unwrap())
         })
     }
 
@@ -160,7 +214,7 @@ mod tests {
     }
 
     /// What a website with this certificate answers.
-    fn answer_of(config: ServerConfig, response: &str) -> Answer {
+    fn answer_of(config: ServerConfig, response: &str) -> Probe {
         answer("https", |mut client| {
             let mut session = ServerConnection::new(Arc::new(config)).unwrap();
             respond(&mut Stream::new(&mut session, &mut client), response);
@@ -210,11 +264,48 @@ mod tests {
                 let mut session = ServerConnection::new(Arc::new(server(2099))).unwrap();
                 respond(&mut Stream::new(&mut session, &mut client), OK);
             });
-            ask(&website).0
+            ask(&website)
         });
         let error = answer.outcome.unwrap_err().to_string();
         assert!(error.contains("for another name"), "{error}");
-        assert_eq!(answer.expiry, None);
+        assert_eq!((answer.expiry, answer.status), (None, None));
+    }
+
+    fn redirect(scheme: &str, to: &TcpListener) -> String {
+        let address = to.local_addr().unwrap();
+        format!("HTTP/1.1 301 x\r\nLocation: {scheme}://{address}/status\r\n\r\n")
+    }
+
+    #[test]
+    fn the_earliest_certificate_on_the_way_counts() {
+        for (first, second) in [(2021, 2022), (2022, 2021)] {
+            let next = TcpListener::bind("127.0.0.1:0").unwrap();
+            let moved = redirect("https", &next);
+            thread::spawn(move || {
+                let mut client = next.accept().unwrap().0;
+                let mut session = ServerConnection::new(Arc::new(server(second))).unwrap();
+                respond(&mut Stream::new(&mut session, &mut client), OK);
+            });
+            let answer = answer_of(server(first), &moved);
+            assert_eq!(
+                (answer.status, answer.expiry),
+                (Some(200), Some(1_609_459_200))
+            );
+        }
+    }
+
+    /// The second port accepts and is silent.
+    #[test]
+    fn a_redirect_to_a_port_that_does_not_answer_fails_without_a_status() {
+        let [first, silent] = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+        let url = format!("http://{}/status", first.local_addr().unwrap());
+        let moved = redirect("https", &silent);
+        thread::spawn(move || respond(&mut first.accept().unwrap().0, &moved));
+        let answer = ask_within(&Website::try_from(url).unwrap(), Duration::from_secs(1));
+        assert!(
+            answer.outcome.is_err() && answer.status.is_none(),
+            "{answer:?}"
+        );
     }
 
     /// The server would let the client resume its session.
