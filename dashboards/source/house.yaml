@@ -105,7 +105,7 @@ rows:
         about: >-
           Only what this house has. A disk has a fault if ZFS has lost it, if an alert names it, if SMART says that it fails, or if ext4
           found errors on it within a day. Nodes and apps are as Kubernetes sees them, "Not applied from Git" as Flux or Argo CD does. The
-          gateway, the internet and DNS work if one of their targets answers.
+          gateway, the internet and DNS work if one of their targets answers. "Login only" says nothing about the app behind it.
           The time on battery is the estimate of the UPS.
         size: [6, 9]
         steps: [green, red 1]
@@ -169,10 +169,20 @@ rows:
             gaps: "@silent(flux_resource_info) or @silent(gotk_resource_info) or @silent(argocd_app_info)"
             has: "@had(flux_resource_info) or @had(gotk_resource_info) or @had(argocd_app_info)"
           - expr: >-
-              count(house_probe_success{layer="web"} == 0) or count(@ringing(WebsiteDown)) or 0 * count(house_probe_success{layer="web"})
+              count(house_probe_success{layer="web"} == 0) or count(@ringing(WebsiteDown))
+              or 0 * count(house_probe_success{layer="web"} or house_website_login_only)
             legend: Websites down
+            gaps: "@gaps(house; websites) or house_website_login_only"
+            has: '@had(house_probe_success{layer="web"}) or @had(house_website_login_only)'
+          - expr: group by (target) (house_website_login_only)
+            legend: "{{target}}"
+            each: [target, house_website_login_only, house]
+            words: {1: login only grey}
+          - expr: >-
+              count(house_probe_success{layer="tcp"} == 0) or count(@ringing(PortDown)) or 0 * count(house_probe_success{layer="tcp"})
+            legend: Ports down
             gaps: "@gaps(house; websites)"
-            has: '@had(house_probe_success{layer="web"})'
+            has: '@had(house_probe_success{layer="tcp"})'
           - expr: >-
               clamp_min(floor((
                 min(@scraped(certmanager_certificate_expiration_timestamp_seconds > 0) or @scraped(house_certificate_expiry_timestamp_seconds))
@@ -183,18 +193,21 @@ rows:
             steps: [blue]
             words: {0: no day blue, 1: 1 day blue}
             has: "@had(certmanager_certificate_expiration_timestamp_seconds) or @had(house_certificate_expiry_timestamp_seconds)"
-          - expr: max by (layer) (house_probe_success{layer!="web"})
+          - expr: max by (layer) (house_probe_success{layer=~"gateway|internet|dns"})
             legend: "{{layer}}"
-            each: [layer, 'house_probe_success{layer!="web"}', house]
+            each: [layer, 'house_probe_success{layer=~"gateway|internet|dns"}', house]
             words: {0: down red, 1: works green}
           - expr: >-
               max by (ups) (
                 house_ups_status{status="OB"} or 0.75 * house_ups_status{status="OFF"}
+                or 0.7 * house_ups_status{status="OVER"} or 0.6 * house_ups_status{status="BYPASS"}
                 or 0.25 * (house_ups_up == 1) and on (ups) @ringing(.*)
               )
             legend: "UPS {{ups}}"
             each: [ups, house_ups_up, house]
-            words: {0: mains green, "0.25": has an alert orange, "0.75": switched off orange, 1: battery red}
+            words:
+              {0: mains green, "0.25": has an alert orange, "0.6": bypass orange, "0.7": overloaded orange,
+               "0.75": switched off orange, 1: battery red}
           - expr: min by (ups) (house_ups_battery_runtime_seconds)
             legend: "Battery {{ups}}"
             each: [ups, house_ups_battery_runtime_seconds, house]

@@ -7,7 +7,7 @@ use super::marks::{self, Mark};
 use super::named;
 use super::reasons::Reason;
 use super::row::Row;
-use super::supply::{LAYERS, Service, Supply};
+use super::supply::{LAYERS, LOGIN_ONLY, Service, Supply};
 use super::tile::{Kind, Tile};
 use super::tiles::Details;
 use super::words::{bytes, counted, name, percent, seconds, share};
@@ -264,6 +264,7 @@ fn probes(service: &Service, supply: &Supply) -> Vec<Line> {
             let (class, value) = match named::value(probe) {
                 None => ("unsure", "no data"),
                 Some(0.0) => ("lost", "down"),
+                Some(LOGIN_ONLY) => ("unsure", "login only"),
                 Some(_) if service.has_alert_about(target) => ("warns", "up"),
                 Some(_) => ("works", "up"),
             };

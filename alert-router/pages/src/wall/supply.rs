@@ -11,34 +11,41 @@ use super::tile::{Alert, State, label};
 use super::words::{self, counted, seconds, share};
 
 /// The alerts about the network. They name no host.
-const NETWORK_ALERTS: [&str; 5] = [
+const NETWORK_ALERTS: [&str; 6] = [
     "GatewayDown",
     "InternetDown",
     "DnsDown",
     "WebsiteDown",
     "WebsiteCertExpiring",
+    "PortDown",
 ];
 /// The layers of the network from the inside out, and what a person calls them.
-pub(super) const LAYERS: [(&str, &str); 4] = [
+pub(super) const LAYERS: [(&str, &str); 5] = [
     ("gateway", "gateway"),
     ("internet", "internet"),
     ("dns", "DNS"),
     ("web", "website"),
+    ("tcp", "port"),
 ];
+/// The value of "answers" for a website that shows only a login.
+pub(super) const LOGIN_ONLY: f64 = -1.0;
 
 /// As the rules, it also takes the metrics of blackbox_exporter, and of two exporters for NUT.
 pub(super) fn query() -> String {
     let status = "house_ups_status or network_ups_tools_ups_status or nut_ups_status";
     let on_battery = format!(
-        "max by (ups) (house_ups_status{{status=\"OB\"}} or network_ups_tools_ups_status{{flag=\"OB\"}} \
-         or nut_ups_status{{status=\"OB\"}}) or 0 * group by (ups) ({status}) \
-         or NaN * group by (ups) (last_over_time(house_ups_up[{KNOWN_FOR}s]))"
+        "{} or 0 * group by (ups) ({status}) \
+         or NaN * group by (ups) (last_over_time(house_ups_up[{KNOWN_FOR}s]))",
+        ups_has("OB")
     );
+    let as_web = r#""layer", "web", "", """#;
     // A layer is missed, and not a target: the gateway may get another address.
     let answers = format!(
-        "max by (layer, target) (house_probe_success or label_replace(\
+        "max by (layer, target) (house_probe_success \
+         or {LOGIN_ONLY} * label_replace(house_website_login_only, {as_web}) or label_replace(\
          probe_success{{layer=~\"gateway|internet|dns|web\"}}, \"target\", \"$1\", \"instance\", \"(?:https?://)?(.+)\")) \
-         or on (layer) NaN * group by (layer) (last_over_time(house_probe_success[{KNOWN_FOR}s]))"
+         or on (layer) NaN * group by (layer) (last_over_time(house_probe_success[{KNOWN_FOR}s]) \
+         or label_replace(last_over_time(house_website_login_only[{KNOWN_FOR}s]), {as_web}))"
     );
     named::query([
         ("on battery", on_battery.as_str()),
@@ -46,7 +53,9 @@ pub(super) fn query() -> String {
             "calibrates",
             "max by (ups) (house_ups_status{status=\"CAL\"})",
         ),
-        ("is off", "max by (ups) (house_ups_status{status=\"OFF\"})"),
+        ("is off", &ups_has("OFF")),
+        ("is bypassed", &ups_has("BYPASS")),
+        ("is overloaded", &ups_has("OVER")),
         ("charge", "min by (ups) (house_ups_battery_charge_ratio)"),
         ("lasts", "min by (ups) (house_ups_battery_runtime_seconds)"),
         ("ups load", "max by (ups) (house_ups_load_ratio)"),
@@ -60,6 +69,14 @@ pub(super) fn query() -> String {
             "max by (target) (house_certificate_expiry_timestamp_seconds) - time()",
         ),
     ])
+}
+
+/// The query for whether a status of each UPS is set.
+fn ups_has(status: &str) -> String {
+    format!(
+        "max by (ups) (house_ups_status{{status=\"{status}\"}} or network_ups_tools_ups_status{{flag=\"{status}\"}} \
+         or nut_ups_status{{status=\"{status}\"}})"
+    )
 }
 
 /// The response to [`query`].
@@ -124,6 +141,8 @@ impl Supply {
             // A UPS that measures its battery is on battery on purpose.
             Some(1.0) if number("calibrates") != Some(1.0) => (State::Warning, Some("power cut")),
             Some(_) if number("is off") == Some(1.0) => (State::Warning, Some("switched off")),
+            Some(_) if number("is overloaded") == Some(1.0) => (State::Warning, Some("overloaded")),
+            Some(_) if number("is bypassed") == Some(1.0) => (State::Warning, Some("on bypass")),
             Some(_) => (State::Ok, None),
         };
         let charge = number("charge").map(|charge| format!("battery {}", share(charge)));
@@ -138,19 +157,28 @@ impl Supply {
         }
     }
 
+    /// The probes of websites and ports.
+    fn sites(&self) -> impl Iterator<Item = &Series> {
+        self.probes("web").chain(self.probes("tcp"))
+    }
+
     fn network(&self) -> Service {
-        let sites: Vec<f64> = self.probes("web").filter_map(named::value).collect();
-        let (up, all) = (sites.iter().sum::<f64>(), sites.len() as f64);
+        let sites: Vec<f64> = self.sites().filter_map(named::value).collect();
+        let up = sites.iter().filter(|answers| **answers > 0.0).count();
+        let all = sites.len() as f64;
+
         // Websites of the house show nothing about the internet.
         let has = |layer| self.probes(layer).next().is_some();
-        let (name, count) = match (has("internet"), has("web")) {
-            (true, _) => ("internet", counted(all, "website")),
-            (false, true) => ("websites", all.to_string()),
-            (false, false) => ("network", String::new()),
+        let (name, count) = match (has("internet"), has("web"), has("tcp")) {
+            (true, _, true) => ("internet", counted(all, "service")),
+            (true, _, false) => ("internet", counted(all, "website")),
+            (false, _, true) => ("services", all.to_string()),
+            (false, true, false) => ("websites", all.to_string()),
+            (false, false, false) => ("network", String::new()),
         };
         let mut value = String::new();
         if !sites.is_empty() {
-            value = format!("{up:.0} of {count} up");
+            value = format!("{up} of {count} up");
         }
         let (state, trouble) = self.network_trouble().unzip();
         Service {
@@ -174,12 +202,14 @@ impl Supply {
             "no internet".to_owned()
         } else if best("dns") == Some(0.0) {
             "names are not resolved".to_owned()
-        } else if let Some(site) = self.probes("web").find(is_down) {
+        } else if let Some(site) = self.sites().find(is_down) {
             format!("{} is down", words::name(site.label("target")))
-        } else {
-            let mut probes = named::all(&self.0, "answers");
-            probes.find(|one| named::value(one).is_none())?;
+        } else if named::all(&self.0, "answers").any(|one| named::value(one).is_none()) {
             return Some((State::Unknown, "no data".to_owned()));
+        } else {
+            let is_login = |one: &&Series| named::value(one) == Some(LOGIN_ONLY);
+            let site = words::name(self.sites().find(is_login)?.label("target"));
+            return Some((State::Unknown, format!("{site}: login only")));
         };
         Some((State::Warning, words))
     }
@@ -209,7 +239,9 @@ impl Service {
         let name = label(alert, "alertname");
         match &self.ups {
             // An exporter for NUT may give its only UPS no name.
-            Some(ups) if ups.is_empty() => name == "MainsLost" || name.starts_with("UpsBattery"),
+            Some(ups) if ups.is_empty() => {
+                matches!(name, "MainsLost" | "UpsNotProtecting") || name.starts_with("UpsBattery")
+            }
             Some(ups) => label(alert, "ups") == ups,
             None => NETWORK_ALERTS.contains(&name),
         }

@@ -65,6 +65,16 @@ const EXCUSED: &[(&str, &str, &str)] = &[
         "the same",
     ),
     (
+        "gjallarhorn-house",
+        "group by (target) (house_website_login_only)",
+        "no website of this house has a login",
+    ),
+    (
+        "gjallarhorn-house",
+        "layer=\"tcp\"",
+        "this house watches no port",
+    ),
+    (
         "gjallarhorn-hosts",
         " offset ",
         "the growth needs a day of data; `trend` has eight",

@@ -99,7 +99,7 @@ fn subject(labels: &Labels) -> Option<&str> {
     let has = |name| labels.contains_key(name);
     Some(match () {
         () if has("ups") => "power",
-        () if begins(&["Gateway", "Internet", "Dns", "Website"]) => "internet",
+        () if begins(&["Gateway", "Internet", "Dns", "Website", "Port"]) => "internet",
         () if has("cluster") => label(labels, "cluster"),
         () if !has("instance") => return None,
         () if matches!(label(labels, "type"), "claim" | "dataset") => "coverage",

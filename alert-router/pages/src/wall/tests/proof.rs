@@ -66,8 +66,8 @@ fn a_disk_has_one_mark_for_what_zfs_and_smart_say() {
         ),
         ("odin", "failing", "warning", "fails", "bay 5: failing"),
         ("odin", "no data", "unknown", "unsure", "bay 5: no data"),
-        ("odin", "no SMART", "ok", "works", ""),
-        ("thor", "failing", "ok", "works", ""),
+        ("odin", "no SMART", "ok", "unsure", ""),
+        ("thor", "failing", "ok", "unsure", ""),
     ] {
         let mut figures = usb_disk();
         figures.push((sign, json!({"instance": host, "serial": "F6RW"}), "1"));
@@ -94,7 +94,7 @@ fn a_degraded_pool_names_the_disk_that_is_gone_and_not_the_one_that_fails() {
 
 #[test]
 fn a_new_disk_does_not_get_the_alert_of_the_old_one() {
-    for (serial, mark) in [("F6RW", "fails"), ("OLD", "works")] {
+    for (serial, mark) in [("F6RW", "fails"), ("OLD", "unsure")] {
         let failing = json!({
             "alertname": "SmartDiskFailing", "alertstate": "firing", "severity": "warning", "instance": "odin:19134",
             "pool": "tank", "vdev": "a1", "serial": serial,
@@ -158,6 +158,31 @@ fn the_title_counts_power_and_internet() {
             "warning",
             "switched off",
         ),
+        (
+            vec![ups("0"), ("is bypassed", json!({"ups": "rack"}), "1")],
+            "power",
+            "warning",
+            "on bypass",
+        ),
+        (
+            vec![ups("0"), ("is overloaded", json!({"ups": "rack"}), "1")],
+            "power",
+            "warning",
+            "overloaded",
+        ),
+        (
+            vec![probe("web", "-1")],
+            "websites",
+            "unknown",
+            "a: login only",
+        ),
+        (
+            vec![probe("web", "-1"), probe("tcp", "1")],
+            "services",
+            "unknown",
+            "1 of 2 up",
+        ),
+        (vec![probe("tcp", "0")], "services", "warning", "a is down"),
         (vec![probe("web", "1")], "websites", "ok", "1 of 1 up"),
         (vec![probe("web", "0")], "websites", "warning", "a is down"),
         (
