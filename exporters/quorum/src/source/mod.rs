@@ -31,7 +31,7 @@ pub(crate) mod fake_peer;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
-use gjallarhorn_service::{Failure, FailureKind};
+use gjallarhorn_service::{Failure, FailureKind, bounded};
 use nix::unistd::{Group, User, geteuid};
 
 /// The group of the strict snap.
@@ -59,6 +59,14 @@ pub(crate) fn with_hint(failure: Failure) -> Failure {
         .map(|group| group.gid.as_raw());
     let group = group_of(Path::new(&failure.what), strict);
     failure.because(format!("{why}{}", hint(user().as_deref(), group)))
+}
+
+/// Whether a file in dqlite's data folder was denied only because it is new. dqlite creates files
+/// for root alone, and MicroK8s opens them to its group within five seconds. Whoever may read the
+/// key is in that group.
+fn is_not_open_yet(failure: &Failure, folder: &Path) -> bool {
+    failure.kind == FailureKind::Denied
+        && bounded::read_range(&folder.join("cluster.key"), 0, 1).is_ok()
 }
 
 /// The group of MicroK8s: the strict snap has its own. It owns the file, or the nearest folder

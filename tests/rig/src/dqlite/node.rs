@@ -21,6 +21,14 @@ const DISK_OPTIONS: &str = "size=160m";
 /// A node may need ten seconds to hand over its role, and a few more to stop.
 const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// What MicroK8s does to the data folder `$0` every five seconds, whether dqlite runs or not
+/// (`microk8s-resources/wrappers/apiservice-kicker`). 4242 stands for its group.
+const OPEN_TO_GROUP: &str = r#"
+while setpriv --pdeathsig KILL sleep 5; do
+    chmod -fR ug+rwX "$0"
+    chgrp -fR 4242 "$0"
+done"#;
+
 /// A host with a dqlite node.
 #[derive(Debug)]
 pub struct Node {
@@ -31,6 +39,7 @@ pub struct Node {
     root: PathBuf,
     running: Option<Running>,
     frozen: bool,
+    _open_to_group: Running,
     namespaces: Namespaces,
 }
 
@@ -45,6 +54,12 @@ impl Node {
         let namespaces = Namespaces::new(&layout::host_name(number))?;
         let root = folder.join(layout::host_name(number));
         layout::create(&root, number)?;
+        let backend = layout::backend(&root);
+        namespaces.shell(&format!(
+            "mount -t tmpfs -o {DISK_OPTIONS} tmpfs {}",
+            backend.display()
+        ))?;
+        let shell = namespaces.program("apiservice-kicker", "sh");
         let node = Self {
             number,
             program: program.to_path_buf(),
@@ -52,13 +67,9 @@ impl Node {
             root,
             running: None,
             frozen: false,
+            _open_to_group: shell.args(["-c", OPEN_TO_GROUP]).arg(backend).start()?,
             namespaces,
         };
-        let backend = layout::backend(&node.root);
-        node.namespaces.shell(&format!(
-            "mount -t tmpfs -o {DISK_OPTIONS} tmpfs {}",
-            backend.display()
-        ))?;
         layout::prepare(&node.data_folder(), number, key_pair)?;
         Ok(node)
     }

@@ -74,6 +74,30 @@ fn old_samples_disappear_from_the_page() {
     assert_eq!(role.page(at(60)), "");
 }
 
+/// Root may read everything, so this thread accesses files as another user.
+#[test]
+fn a_new_file_beside_a_readable_key_is_no_missing_permission() {
+    let as_nobody = || {
+        nix::unistd::setfsuid(nix::unistd::Uid::from_raw(65_534));
+        let cluster = FakeCluster::three();
+        let role = TestRole::new(&cluster, &config());
+        let denied_after_closing = |names: &[&str], seconds| {
+            for name in names {
+                let closed = std::os::unix::fs::PermissionsExt::from_mode(0o000);
+                fs::set_permissions(cluster.backend().join(name), closed).unwrap();
+            }
+            role.run(MICROK8S_POLL, at(seconds)).unwrap();
+            role.run(RAFT_POLL, at(seconds)).unwrap();
+            let unread = role.role.unread(at(seconds));
+            unread.iter().filter(|one| one.is_denied).count()
+        };
+        let snapshot = "snapshot-6-4-1";
+        assert_eq!(denied_after_closing(&["cluster.yaml", snapshot], 0), 0);
+        assert_eq!(denied_after_closing(&["cluster.key"], 5), 2);
+    };
+    std::thread::spawn(as_nobody).join().unwrap();
+}
+
 /// Here `cluster.yaml` names no member, but the answer of the first one does.
 #[test]
 fn a_new_member_is_probed_in_the_same_round() {

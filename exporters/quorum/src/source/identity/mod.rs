@@ -4,10 +4,9 @@
 //! certificate, since it is the only trusted root; we present it too; and its first DNS name is the
 //! server name for every peer, whatever the peer's address is (go-dqlite `app/tls.go`).
 
-use std::os::unix::fs::MetadataExt as _;
+use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::{fmt, fs};
 
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 use rustls::client::{Resumption, WebPkiServerVerifier};
@@ -39,6 +38,8 @@ pub(crate) struct Identity {
     pub(crate) secret: Option<Arc<ClusterSecret>>,
     /// What the certificate says about itself.
     pub certificate: Certificate,
+    /// The content of the certificate's file and of the key's.
+    files: [Vec<u8>; 2],
 }
 
 /// Shows nothing of the key.
@@ -50,16 +51,14 @@ impl fmt::Debug for Identity {
     }
 }
 
-/// The files of the identity. They are read again only if they changed.
+/// The files of the identity. Only other bytes make a new identity, and so new connections:
+/// MicroK8s changes the files' modes, and with them their times, every five seconds.
 #[derive(Debug)]
 pub(crate) struct IdentityFiles {
     certificate: PathBuf,
     key: PathBuf,
-    cached: Option<([FileVersion; 2], Arc<Identity>)>,
+    cached: Option<Arc<Identity>>,
 }
-
-/// Device, inode and time of change: they differ if the content of a file does.
-type FileVersion = Option<(u64, u64, i64, i64)>;
 
 impl IdentityFiles {
     /// The files `cluster.crt` and `cluster.key` in `folder`; nothing is read yet.
@@ -79,19 +78,22 @@ impl IdentityFiles {
     /// the middle of a rotation; `unsupported`: a certificate without a DNS name. The cached
     /// identity is dropped then.
     pub(crate) fn current(&mut self) -> Result<Arc<Identity>, Failure> {
-        let versions = [version(&self.certificate), version(&self.key)];
-        if let Some((_, identity)) = self.cached.as_ref().filter(|(known, _)| *known == versions) {
-            return Ok(Arc::clone(identity));
-        }
-        self.cached = None;
-        let identity = Arc::new(self.read()?);
-        self.cached = Some((versions, Arc::clone(&identity)));
+        let cached = self.cached.take();
+        let files = [
+            bounded::read(&self.certificate, LIMIT_BYTES).map_err(with_hint)?,
+            bounded::read(&self.key, LIMIT_BYTES).map_err(with_hint)?,
+        ];
+        let identity = match cached {
+            Some(identity) if identity.files == files => identity,
+            _ => Arc::new(self.parse(files)?),
+        };
+        self.cached = Some(Arc::clone(&identity));
         Ok(identity)
     }
 
-    fn read(&self) -> Result<Identity, Failure> {
-        let pem = bounded::read(&self.certificate, LIMIT_BYTES).map_err(with_hint)?;
-        let (der, certificate) = certificate::first(&pem)
+    fn parse(&self, files: [Vec<u8>; 2]) -> Result<Identity, Failure> {
+        let [certificate_pem, key_pem] = &files;
+        let (der, certificate) = certificate::first(certificate_pem)
             .map_err(|error| unusable(FailureKind::Malformed, &self.certificate).because(error))?;
         let server_name = certificate
             .names
@@ -101,9 +103,9 @@ impl IdentityFiles {
         let server_name = server_name.ok_or_else(|| {
             unusable(FailureKind::Unsupported, &self.certificate).because("it has no DNS name")
         })?;
-        let pem = bounded::read(&self.key, LIMIT_BYTES).map_err(with_hint)?;
+
         // The cause is left out, because it may repeat a line of the key.
-        let key = PrivateKeyDer::from_pem_slice(&pem).map_err(|_| {
+        let key = PrivateKeyDer::from_pem_slice(key_pem).map_err(|_| {
             unusable(FailureKind::Malformed, &self.key).because("no private key in PEM form")
         })?;
         let secret = ClusterSecret::derive(key.secret_der()).map(Arc::new);
@@ -114,6 +116,7 @@ impl IdentityFiles {
             server_name,
             secret,
             certificate,
+            files,
         })
     }
 }
@@ -147,14 +150,4 @@ fn client_config(
         .with_client_auth_cert(vec![certificate], key)?;
     config.resumption = Resumption::in_memory_sessions(SESSIONS);
     Ok(config)
-}
-
-fn version(path: &Path) -> FileVersion {
-    let metadata = fs::metadata(path).ok()?;
-    Some((
-        metadata.dev(),
-        metadata.ino(),
-        metadata.ctime(),
-        metadata.ctime_nsec(),
-    ))
 }

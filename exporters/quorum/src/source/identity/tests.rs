@@ -13,11 +13,16 @@ fn the_identity_is_read_from_certificate_and_key() {
 }
 
 #[test]
-fn only_changed_files_are_read_again() {
+fn only_other_bytes_make_a_new_identity() {
     let folder = tempfile::tempdir().unwrap();
     let mut files = IdentityFiles::new(folder.path());
-    ClusterCertificate::new("host1").write(folder.path());
+    let pair = ClusterCertificate::new("host1");
+    pair.write(folder.path());
     let first = files.current().unwrap();
+    // A new inode, so that this does not depend on the resolution of the clock.
+    let key = folder.path().join("cluster.key");
+    std::fs::rename(&key, key.with_extension("old")).unwrap();
+    pair.write(folder.path());
     assert!(Arc::ptr_eq(&first, &files.current().unwrap()));
     ClusterCertificate::new("host2").write(folder.path());
     let second = files.current().unwrap();

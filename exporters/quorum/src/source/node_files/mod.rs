@@ -15,6 +15,7 @@ use std::time::Duration;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 
+use super::is_not_open_yet;
 use super::microk8s::{self, Aio, ClusterYaml, Microk8s, Snap};
 use crate::labels::{RESOURCES, SERVICES};
 use crate::model::{NodeKind, node_names};
@@ -42,6 +43,9 @@ pub(crate) struct NodeFiles {
     /// `cluster_yaml`.
     pub(crate) info: Result<Info, Failure>,
     pub(crate) cluster_yaml: Result<ClusterYaml, Failure>,
+    /// Whether `cluster_yaml` failed only because go-dqlite has just written it anew, as it does
+    /// every 30 seconds.
+    is_cluster_yaml_new: bool,
     pub(crate) locks: Result<BTreeSet<Lock>, Failure>,
     pub(crate) certificates: Vec<(&'static str, Result<Certificate, Failure>)>,
     /// On a worker: the addresses of the control plane.
@@ -68,14 +72,17 @@ impl NodeFiles {
             NodeKind::Dqlite => (microk8s.info(), microk8s.cluster_yaml()),
             NodeKind::Worker | NodeKind::Etcd => (Err(unused()), Err(unused())),
         };
+        let backend = microk8s.backend();
+        let is_new = |failure| is_not_open_yet(failure, &backend);
         NodeFiles {
             kind,
+            is_cluster_yaml_new: cluster_yaml.as_ref().is_err_and(is_new),
             api_servers: if kind == NodeKind::Worker {
                 microk8s.api_servers().unwrap_or_default()
             } else {
                 Vec::new()
             },
-            backend: microk8s.backend(),
+            backend,
             address_local: info.as_ref().ok().and_then(|info| is_local(&info.address)),
             info,
             cluster_yaml,
@@ -95,10 +102,10 @@ impl NodeFiles {
     /// The name of each file, and why it could not be read. Files that MicroK8s need not have are
     /// left out if they are absent.
     pub(crate) fn outcomes(&self) -> Vec<(&'static str, Option<&Failure>)> {
-        let mut outcomes = vec![
-            ("info.yaml", self.info.as_ref().err()),
-            ("cluster.yaml", self.cluster_yaml.as_ref().err()),
-        ];
+        let mut outcomes = vec![("info.yaml", self.info.as_ref().err())];
+        if !self.is_cluster_yaml_new {
+            outcomes.push(("cluster.yaml", self.cluster_yaml.as_ref().err()));
+        }
         outcomes.retain(|_| self.kind == NodeKind::Dqlite);
         let locks = [
             ("var/lock", self.locks.as_ref().err()),

@@ -20,7 +20,7 @@ use std::time::Duration;
 use gjallarhorn_service::{Failure, FailureKind};
 use nix::sys::statvfs::statvfs;
 
-use super::with_hint;
+use super::{is_not_open_yet, with_hint};
 use crate::parse::raft::log::{Listing, Snapshot};
 use crate::parse::raft::segment::{self, Walk};
 use crate::parse::raft::{self, Metadata, snapshot};
@@ -58,7 +58,8 @@ pub(crate) struct Store {
     pub snapshot: Option<Snapshot>,
     /// When its file was written, since 1970 UTC.
     pub snapshot_written: Option<Duration>,
-    /// Bytes of the database in that snapshot, uncompressed; `None` without a snapshot.
+    /// Bytes of the database in that snapshot, uncompressed; `None` without a snapshot, and in its
+    /// first seconds.
     pub database_bytes: Option<Result<u64, Failure>>,
     /// Bytes of all files: log, snapshots and corrupt files.
     pub bytes: u64,
@@ -133,7 +134,10 @@ impl DataFolder {
         let snapshot = listing.snapshot();
         let snapshot_path = snapshot.map(|snapshot| self.path.join(file::snapshot_name(snapshot)));
         let snapshot_written = snapshot_path.as_deref().and_then(file::modified);
-        let database_bytes = snapshot_path.map(|path| database_bytes(&path).map_err(with_hint));
+        let database_bytes = match snapshot_path.as_deref().map(database_bytes) {
+            Some(Err(failure)) if is_not_open_yet(&failure, &self.path) => None,
+            read => read.map(|read| read.map_err(with_hint)),
+        };
         // Listing a large folder takes several system calls, so a file that was renamed meanwhile
         // may be missing in the list.
         if file::list(&self.path)? != names {
