@@ -87,13 +87,14 @@ pub(crate) fn without_trailing_zeros(message: &[u8]) -> &[u8] {
     &rest[..end]
 }
 
-/// The text of the response to a command.
+/// The text of the response to a command, up to its first NUL. As in `vcgencmd`, the answered size
+/// is ignored: the firmware is known to answer wrong ones.
 ///
 /// # Errors
 /// `unsupported` if the tag was not answered; `refused` if the status or the text is an error;
 /// `malformed`.
 pub fn text(message: &[u8]) -> Result<&[u8], ParseError> {
-    let value = value(message, TEXT)?;
+    let (value, _) = value(message, TEXT)?;
     let code = word(value, 0).ok_or_else(|| ParseError::malformed(value))?;
     if code != 0 {
         return Err(ParseError::Refused(format!("error {code:#x}")));
@@ -112,7 +113,8 @@ pub fn text(message: &[u8]) -> Result<&[u8], ParseError> {
 /// As [`text`]; `malformed` also if the response is for another clock or rail.
 pub fn number(message: &[u8], tag: Tag) -> Result<u32, ParseError> {
     let (id, asked) = tag.request();
-    let value = value(message, id)?;
+    let (value, answered) = value(message, id)?;
+    let value = value.get(..answered).unwrap_or(value);
     let about = asked.len() - 1;
     if value.len() < asked.len() * 4 || (about == 1 && word(value, 0) != asked.first().copied()) {
         return Err(ParseError::malformed(value));
@@ -120,8 +122,8 @@ pub fn number(message: &[u8], tag: Tag) -> Result<u32, ParseError> {
     word(value, about * 4).ok_or_else(|| ParseError::malformed(value))
 }
 
-/// The value of the message's only tag.
-fn value(message: &[u8], id: u32) -> Result<&[u8], ParseError> {
+/// The whole value of the message's only tag, and how many bytes the firmware says it has answered.
+fn value(message: &[u8], id: u32) -> Result<(&[u8], usize), ParseError> {
     let malformed = || ParseError::malformed(message);
     match word(message, 4).ok_or_else(malformed)? {
         SUCCESS => {}
@@ -137,14 +139,12 @@ fn value(message: &[u8], id: u32) -> Result<&[u8], ParseError> {
     if answered & IS_RESPONSE == 0 {
         return Err(ParseError::Unknown);
     }
-    let room = word(message, HEADER + 4)
-        .ok_or_else(malformed)?
-        .min(answered & !IS_RESPONSE);
-    let end = usize::try_from(room)
-        .ok()
-        .and_then(|room| room.checked_add(HEADER + TAG_HEADER))
-        .ok_or_else(malformed)?;
-    message.get(HEADER + TAG_HEADER..end).ok_or_else(malformed)
+
+    let size = |word: u32| usize::try_from(word).map_err(|_| malformed());
+    let room = size(word(message, HEADER + 4).ok_or_else(malformed)?)?;
+    let value = message.get(HEADER + TAG_HEADER..);
+    let value = value.and_then(|rest| rest.get(..room));
+    Ok((value.ok_or_else(malformed)?, size(answered & !IS_RESPONSE)?))
 }
 
 fn word(bytes: &[u8], at: usize) -> Option<u32> {

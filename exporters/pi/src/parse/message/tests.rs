@@ -66,6 +66,15 @@ fn responses_are_parsed() {
 }
 
 #[test]
+fn a_text_ends_at_its_first_nul_whatever_size_is_answered() {
+    for size in [0, 4, 8, 5000] {
+        let mut message = response::text(Vec::new(), TEMP, b"temp=48.2'C\0old");
+        message[HEADER + 8..][..4].copy_from_slice(&(IS_RESPONSE | size).to_le_bytes());
+        assert_eq!(text(&message), Ok(&b"temp=48.2'C"[..]), "{size}");
+    }
+}
+
+#[test]
 fn unanswered_and_refused_requests_are_different_errors() {
     let asked = Question::Tag(MEASURED);
     assert_eq!(

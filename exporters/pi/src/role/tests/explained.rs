@@ -60,6 +60,28 @@ fn a_source_that_was_lost_keeps_its_error_and_has_no_value() {
     assert!(after.contains("\n  pmic        refused, "), "{after}");
 }
 
+/// Whoever may open `vcio` can change the firmware's settings, so it is only the last resort.
+#[test]
+fn the_udev_rule_opens_vcio_only_if_the_kernel_has_no_other_device() {
+    for (fixture, closed) in [
+        ("pi5", &["vcio_gencmd", "vcio"][..]),
+        ("pi4-tags", &["vcio"]),
+    ] {
+        let stage = Stage::fixture(fixture);
+        for device in closed {
+            stage
+                .machine
+                .write(&format!("dev/{device}/open"), "errno 13");
+        }
+        let (text, device) = (explained(&stage, 0), closed[0]);
+        let commands = format!(
+            "echo 'KERNEL==\"{device}\", GROUP=\"video\", MODE=\"0660\"' | sudo tee /etc/udev/rules.d/99-vcio.rules\n    \
+             sudo udevadm control --reload && sudo udevadm trigger --name-match={device}\n"
+        );
+        assert!(text.contains(&commands), "{text}");
+    }
+}
+
 #[test]
 fn old_values_are_not_shown() {
     let stage = Stage::fixture("pi5");
