@@ -7,8 +7,8 @@ pub(super) const NODE_NAME: &str = "Let the service read the files of MicroK8s: 
                                     Or name the node in the configuration (node: node-name: NAME).";
 
 /// If the kernel has no memory control groups.
-pub(super) const CGROUPS: &str = "On a Raspberry Pi add to the only line of /boot/firmware/cmdline.txt, \
-                                  and reboot as the runbook NodeMemoryCgroupOff says:\n    \
+pub(super) const CGROUPS: &str = "Follow \"Change the kernel's command line\" in docs/procedures/hosts.md. \
+                                  On a Raspberry Pi add these words, elsewhere remove cgroup_disable=memory:\n    \
                                   cgroup_enable=memory cgroup_memory=1";
 
 /// The usual name of a restorer.
