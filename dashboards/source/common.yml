@@ -295,11 +295,14 @@ terms:
     or 0.5 * (@smart_unread or smart_disk_info and on (instance, serial) @seen(SmartReadingOld))
     or 0.5 * smart_disk_info and on (instance) gjallarhorn_source_up{source="pool_stats"} == 0
     or 0 * smart_disk_failing
-    or smart_disk_state{state="unsupported"} unless on (instance, serial) zfs_disk_info
-  # The worst of both. Nothing is green unless the rules work.
+    or 0.25 * smart_disk_state{state="unsupported"}
+  # The worst of both. Nothing is green unless the rules work, and SMART has read the disk.
   disk_verdict: >-
     clamp_min(
-      max by (instance, serial) (@of_disks(@zfs_says) or @smart_says and on (job, instance) up{@host} == 1),
+      max by (instance, serial) (
+        @of_disks(@zfs_says) or @smart_says and on (job, instance) up{@host} == 1
+        or 0.25 * group by (instance, serial) (@disks) unless on (instance, serial) smart_disk_failing
+      ),
       scalar(0 * group(@proven) or vector(0.5))
     )
   # Pending and uncorrectable sectors are mostly the same ones, so the largest count is shown, as in the alerts.

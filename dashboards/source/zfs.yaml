@@ -114,7 +114,7 @@ rows:
           - of: A
             as: Verdict
             words:
-              {0: ok green, 1: no SMART blue, 2: old errors blue, 3: resilvering blue, "3.5": has an alert orange, 4: slow orange,
+              {0: ok green, "0.25": no SMART grey, 2: old errors blue, 3: resilvering blue, "3.5": has an alert orange, 4: slow orange,
                5: hot orange, 6: worn orange, 7: errors orange, 8: check cable orange, 9: renamed orange, 10: offline orange,
                11: bad sectors orange, 12: failing red, 13: faulted red, 14: gone red}
           - {of: bay, as: Bay}

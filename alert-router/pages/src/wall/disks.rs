@@ -189,10 +189,12 @@ impl Disk {
             return NO_SMART;
         }
         let is_healthy = has(if is_in_pool { "online" } else { "passed" });
-        if has_rules && is_healthy && unknown.is_empty() && !holds(&NO_DATA) {
+        if !has_rules || !is_healthy || !unknown.is_empty() || holds(&NO_DATA) {
+            NO_DATA
+        } else if has("passed") {
             OK
         } else {
-            NO_DATA
+            NO_SMART
         }
     }
 

@@ -37,7 +37,7 @@ pub(super) const NO_DATA: Verdict = Verdict {
     alerts: &["SmartReadingOld"],
 };
 
-/// Outside a pool, nothing can be known about such a disk.
+/// Nothing would warn before such a disk fails. In a pool, it is each one without a reading.
 pub(super) const NO_SMART: Verdict =
     remark("no SMART").seen("smart_disk_state{state=\"unsupported\"} == 1");
 

@@ -284,6 +284,8 @@ fn a_pool_has_the_words_of_zfs_and_a_mark_for_each_disk() {
         ("gone", disk("10"), "1"),
         ("in use", disk("2"), "1"),
         ("online", disk("2"), "1"),
+        ("passed", disk("1"), "0"),
+        ("passed", disk("2"), "0"),
     ];
     let page = with_figures(responses, &figures);
     for words in [
