@@ -29,8 +29,10 @@ const UNIT: &str = "org.freedesktop.systemd1.Unit";
 const SERVICE: &str = "org.freedesktop.systemd1.Service";
 const PROPERTIES: &str = "org.freedesktop.DBus.Properties";
 
-const UNKNOWN_USER: &str = "the system bus does not let this user in. It knows the user of a \
-    service only after `sudo apt install libnss-systemd`";
+/// dbus-daemon does not know the users that `DynamicUser=` makes, not even with libnss-systemd.
+/// While such a user exists, `useradd` may refuse its name.
+const UNKNOWN_USER: &str = "the system bus lets only a lasting user in. Stop the service, run \
+    `sudo useradd --system gjallarhorn-exporter`, and start it again";
 
 /// For all calls of a round together. It is shorter than the deadline of the poll.
 pub(super) const DEADLINE: Duration = Duration::from_secs(8);

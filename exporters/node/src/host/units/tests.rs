@@ -249,7 +249,7 @@ fn a_refusal_is_a_fault_on_a_host_and_not_in_a_container() {
     let strict = Bus::start(&format!("<deny send_destination='{SYSTEMD}'/>"));
     let _systemd = strict.systemd(&[]);
 
-    for (bus, why) in [(&locked, "libnss-systemd"), (&strict, "AccessDenied")] {
+    for (bus, why) in [(&locked, "useradd"), (&strict, "AccessDenied")] {
         let on_host = chain(&bus.failure_on_host());
         assert!(
             on_host.starts_with("ask systemd: denied") && on_host.contains(why),
