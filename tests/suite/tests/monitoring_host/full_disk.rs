@@ -30,14 +30,10 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
     // The test alert of `setup` may arrive before the first Watchdog alert.
     home.until("gjallarhorn-router check", |said| !said.contains("failed"))?;
     for verb in ["check", "alerts"] {
-        let said = home.says(
-            &format!("gjallarhorn-router {verb}"),
-            0,
-            &["no data from pi-2, pi-3 for HostTooHot"],
-        )?;
+        let said = home.says(&format!("gjallarhorn-router {verb}"), 0, &[])?;
         ensure!(
-            !said.contains("for HostDiskFull"),
-            "every host has the host role"
+            !said.contains("no data from"),
+            "the host role is enough: {said}"
         );
         ensure!(
             !said.contains("not checked"),

@@ -114,12 +114,8 @@ fn a_pair(suite: &str) -> Result<()> {
     .map(drop)
 }
 
-/// Only odin has no node_exporter.
 fn is_good(check: &str) -> bool {
-    !check.contains("failed")
-        && !check
-            .replace("warning: no data from odin for HostTooHot", "")
-            .contains("warning")
+    !check.contains("failed") && !check.contains("warning")
 }
 
 fn has_two_members(home: &Home) -> Result<()> {
