@@ -152,7 +152,10 @@ fn a_role_that_finds_something_later_is_started_at_a_reload() {
     );
 
     copy(&any_recording(), &root);
-    assert_eq!(service.ask("POST", "/-/reload").1.trim(), "started: zfs");
+    assert_eq!(
+        service.ask("POST", "/-/reload").1.trim(),
+        "started: zfs, backup"
+    );
     assert!(service.page().contains("zfs_up 1\n"));
     let (status, words) = service.ask("GET", "/explain/zfs");
     assert_eq!(status, "HTTP/1.1 200 OK");

@@ -135,8 +135,8 @@ fn a_scrape_starts_no_process_and_no_thread() {
     let before = service.started();
     assert_eq!(
         before.1.split_whitespace().count(),
-        1,
-        "the child that asks the kernel"
+        2,
+        "the children of the roles zfs and backup that ask the kernel"
     );
     for _ in 0..20 {
         assert!(service.page().contains("zfs_vdev_state"));
