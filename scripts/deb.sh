@@ -9,8 +9,8 @@ dist=${GJALLARHORN_DIST:-dist}
 maintainer="${DEBFULLNAME:-Gjallarhorn} <${DEBEMAIL:-nobody@gjallarhorn.invalid}>"
 homepage=${GJALLARHORN_HOME:+$'\n'Homepage: $GJALLARHORN_HOME}
 declare -A states=([gjallarhorn-exporter]=gjallarhorn [gjallarhorn-router]=gjallarhorn-router)
-declare -A users=([gjallarhorn-exporter]='' [gjallarhorn-router]=gjallarhorn)
-declare -A recommends=([gjallarhorn-exporter]=$'\nRecommends: dbus, libnss-systemd, smartmontools' [gjallarhorn-router]='')
+declare -A users=([gjallarhorn-exporter]=gjallarhorn-exporter [gjallarhorn-router]=gjallarhorn)
+declare -A recommends=([gjallarhorn-exporter]=$'\nRecommends: dbus, smartmontools' [gjallarhorn-router]='')
 declare -A summaries=(
   [gjallarhorn-exporter]='Prometheus exporter for ZFS, Raspberry Pi, MicroK8s and backups'
   [gjallarhorn-router]='alert router from Alertmanager to Discord, mail and other services'
@@ -114,9 +114,9 @@ pack() { # PACKAGE ARCHITECTURE
   put 755 "$dist/${targets[$2]}/$1" "usr/bin/$1"
   put 644 "deploy/systemd/$1.service" "usr/lib/systemd/system/$1.service"
   put 644 "deploy/debian/${1#gjallarhorn-}.yaml" "usr/share/$1/${1#gjallarhorn-}.yaml"
+  put 644 "deploy/debian/${1#gjallarhorn-}.sysusers" "usr/lib/sysusers.d/$1.conf"
   mkdir -p "$tree/etc/gjallarhorn"
   if [ "$1" = gjallarhorn-router ]; then
-    put 644 deploy/debian/sysusers.conf "usr/lib/sysusers.d/$1.conf"
     put 644 deploy/debian/alerts.yaml "usr/share/$1/alerts.yaml"
     put 644 rules/inhibitions.yaml "usr/share/$1/inhibitions.yaml"
   else

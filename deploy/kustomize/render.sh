@@ -20,7 +20,7 @@ marked() { # FILE: writes standard input there, below a header.
 render() { # FOLDER [HELM ARGUMENTS...]
   local folder=$1 part templates
   shift
-  for part in exporter quorum router networkpolicy monitoring; do
+  for part in exporter smart quorum router networkpolicy monitoring; do
     mkdir -p "$folder/$part"
     templates=(--show-only "templates/$part.yaml")
     [ $part != router ] || templates+=(--show-only templates/repair.yaml)

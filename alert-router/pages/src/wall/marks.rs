@@ -42,15 +42,20 @@ impl Mark {
         }
     }
 
-    pub(super) fn is_green(&self) -> bool {
-        matches!(self.class, "works" | "waits")
+    /// Faults come first, then what is not known.
+    pub(super) fn rank(&self) -> u8 {
+        match self.class {
+            "works" | "waits" => 2,
+            "unsure" => 1,
+            _ => 0,
+        }
     }
 }
 
 /// The marks that fit on a tile. If there are too many, green ones are left out first.
 pub(super) fn few(marks: impl Iterator<Item = Mark>) -> Vec<Mark> {
     let mut marks: Vec<(usize, Mark)> = marks.enumerate().collect();
-    marks.sort_by_key(|(_, mark)| mark.is_green());
+    marks.sort_by_key(|(_, mark)| mark.rank());
     marks.truncate(MOST);
     marks.sort_by_key(|(place, _)| *place);
     marks.into_iter().map(|(_, mark)| mark).collect()

@@ -85,7 +85,7 @@ impl Table {
     fn new((title, mut lines): (&'static str, Vec<Line>)) -> Table {
         if lines.len() > MOST_LINES {
             // No fault is left out.
-            lines.sort_by_key(|line| line.mark.as_ref().is_none_or(Mark::is_green));
+            lines.sort_by_key(|line| line.mark.as_ref().map_or(2, Mark::rank));
             let more = lines.drain(MOST_LINES..).count();
             lines.push(line(&format!("and {more} more"), String::new()));
         }
