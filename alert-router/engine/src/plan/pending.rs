@@ -242,11 +242,14 @@ fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> 
 }
 
 /// The group was resolved before anything was sent about it. What ends during a maintenance is part
-/// of the work.
+/// of the work, and so is an info that only outlasts it.
 fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> Option<Pending> {
     let ends = group.alerts.iter().map(TrackedAlert::end_reported_at);
     let ended_at = ends.max().flatten().or(group.closed_at);
-    if group.maintenance_until > ended_at && !group.may_have_reached(target) {
+    let has_outlasted = group.peak_severity == Severity::Info
+        && group.maintenance_until > Some(group.opened_at)
+        && group.alerts.iter().all(|alert| group.was_work(alert));
+    if (group.maintenance_until > ended_at || has_outlasted) && !group.may_have_reached(target) {
         return None;
     }
     if group.peak_severity == Severity::Info && !group.is_notice() {

@@ -215,13 +215,22 @@ impl Group {
 
     /// The alerts that are new to a target that was sent the group up to `sent_revision`.
     pub(crate) fn unsent_alerts(&self, sent_revision: u64) -> Vec<AlertKey> {
-        let is_unsent =
-            |alert: &&TrackedAlert| alert.is_unsent(sent_revision) && !alert.announced_before;
+        let is_unsent = |alert: &&TrackedAlert| {
+            alert.is_unsent(sent_revision) && !alert.announced_before && !self.was_work(alert)
+        };
         self.alerts
             .iter()
             .filter(is_unsent)
             .map(|alert| alert.key.clone())
             .collect()
+    }
+
+    /// Whether it is an info that has outlasted a maintenance, and has ended since.
+    pub(crate) fn was_work(&self, alert: &TrackedAlert) -> bool {
+        let fired_at = |time| alert.received_at < time && time <= alert.changed_at;
+        alert.severity == Severity::Info
+            && !alert.firing
+            && self.maintenance_until.is_some_and(fired_at)
     }
 
     /// Records that an alert began to fire or ended.

@@ -186,6 +186,36 @@ fn what_is_over_when_the_work_ends_is_never_sent() {
 }
 
 #[test]
+fn an_info_that_began_in_it_is_told_only_if_it_still_fires() {
+    // The minutes at which each info begins and ends. The maintenance ends at 30.
+    for (times, digests) in [
+        (&[(25, 35)][..], 0),
+        (&[(5, 15), (25, 35)], 0),
+        (&[(25, 200)], 1),
+        (&[(31, 41)], 1),
+        (&[(25, 35), (45, 55)], 1),
+    ] {
+        let mut world = World::new(policy());
+        maintain(&mut world, "odin", 30);
+        let mut told = Vec::new();
+        for minute in 0..300 {
+            for (begin, end) in times {
+                let info = alert("Rebooted", "info", "", begin * 60);
+                if minute == *begin {
+                    world.receive(hook("a", &[info]));
+                } else if minute == *end {
+                    world.receive(hook("a", &[over(&info)]));
+                }
+            }
+            told.extend(world.deliver_all(&discord()));
+            world.wait(MINUTE);
+        }
+        told.retain(|kind| *kind == Kind::Digest(Digest::Infos));
+        assert_eq!(told.len(), digests, "{times:?}");
+    }
+}
+
+#[test]
 fn what_is_still_wrong_afterwards_is_one_message() {
     let mut world = World::new(policy());
     maintain(&mut world, "odin", 30);
