@@ -59,6 +59,9 @@ services:
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
+      # The oldest data goes first. Keep twice this size available, because a compaction writes its blocks a second time.
+      - --storage.tsdb.retention.time=1y
+      - --storage.tsdb.retention.size=5GB
     # Without the flags for its admin and lifecycle APIs, it can only be read.
     ports: ["127.0.0.1:9090:9090"]
     extra_hosts: ["host.docker.internal:host-gateway"]
