@@ -9,6 +9,7 @@ use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_release::Destination;
 use gjallarhorn_service::runtime;
 
+use crate::alerts::own::Own;
 use crate::alerts::remark::{Remark, Verdict};
 use crate::alerts::{self, Source, folder, list, prometheus, reload, review};
 use crate::flags::{AlertsOptions, AlertsVerb, Options};
@@ -33,11 +34,13 @@ pub fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
     let remarks = runtime::block_on(async {
         match &flags.verb {
             Some(AlertsVerb::Apply { folder, force }) => {
-                apply(&source, folder, *force, url, &config).await
+                let own = Own::read(options.config.as_deref(), folder);
+                apply(&source, own, folder, *force, url, &config).await
             }
             _ => {
                 print(&list::table(&source)?);
-                review::remarks(&source, url, &config).await
+                let own = Own::read(options.config.as_deref(), Path::new(alerts::FOLDER));
+                review::remarks(&source, &own, url, &config).await
             }
         }
     });
@@ -65,6 +68,7 @@ pub fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
 
 async fn apply(
     source: &Source,
+    own: Own,
     folder: &Path,
     force: bool,
     url: Option<&String>,
@@ -74,10 +78,11 @@ async fn apply(
         .components()
         .collect::<std::path::PathBuf>();
     let api = url.map(|url| prometheus::api_at(url, config)).transpose()?;
-    let files = source.rule_files()?;
+    let files = [source.rule_files()?, own.files].concat();
     print(&list::changes(source)?);
     print(&folder::write(folder, &files, force)?);
     let mut remarks = vec![reload::reload(api.as_ref(), folder, &files).await];
+    remarks.extend(own.mistakes);
     remarks.extend(review::doubts(source, api.as_ref()).await?);
     Ok(remarks)
 }

@@ -1,5 +1,6 @@
 //! The folder from which Prometheus loads the rules.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
@@ -9,15 +10,39 @@ use anyhow::{Context, Result, anyhow, bail};
 use gjallarhorn_service::bounded;
 use gjallarhorn_service::whole_file::{self, Access, Draft};
 
+use super::own;
 use super::source::{RuleFile, file_name};
 
 /// The folder of the rule files. Everybody may read it, and Prometheus loads `*.yaml` from it.
 pub(crate) const FOLDER: &str = "/var/lib/gjallarhorn-rules";
 /// An empty file that says that the rule files beside it are not a person's own.
-const MARK: &str = ".gjallarhorn-alerts";
+pub(super) const MARK: &str = ".gjallarhorn-alerts";
+/// How a file begins that was made for this installation.
+pub(super) const HEADER: &str = "# Written by `gjallarhorn-router alerts apply`";
+pub(super) const MAX_FILES: usize = 1000;
+const MAX_BYTES: usize = 16 << 20;
+
+/// The files of a folder that were written on request, also by a release with other names for them.
+pub(super) fn written(folder: &Path) -> Vec<RuleFile> {
+    let is_added = |name: &String| {
+        let mut starts = [own::PREFIX, "house-", "optional-"].into_iter();
+        starts.any(|start| name.starts_with(start))
+            && Path::new(name).extension().is_some_and(|end| end == "yaml")
+    };
+    let read = |name: String| {
+        let text = bounded::read_text(&folder.join(&name), MAX_BYTES).ok()?;
+        text.starts_with(HEADER).then_some(RuleFile { name, text })
+    };
+    let names = bounded::list(folder, MAX_FILES).unwrap_or_default();
+    names
+        .into_iter()
+        .filter(is_added)
+        .filter_map(read)
+        .collect()
+}
 
 /// The files that differ in a folder, and the names of ours that are no longer wanted.
-pub(super) fn differences<'a>(
+pub(crate) fn differences<'a>(
     folder: &Path,
     files: &'a [RuleFile],
 ) -> (Vec<&'a RuleFile>, Vec<String>) {
@@ -26,7 +51,9 @@ pub(super) fn differences<'a>(
             .is_ok_and(|old| old == file.text)
     };
     let ours = gjallarhorn_release::rule_files().map(|(set, file, _)| file_name(set, file));
+    let ours = BTreeSet::from_iter(ours.chain(written(folder).into_iter().map(|file| file.name)));
     let unwanted = ours
+        .into_iter()
         .filter(|name| files.iter().all(|file| file.name != *name) && folder.join(name).exists());
     (
         files.iter().filter(|file| !is_there(file)).collect(),
@@ -113,14 +140,20 @@ fn validate(drafts: &[Draft]) -> Result<&'static str> {
     if drafts.is_empty() {
         return Ok("");
     }
-    let mut command = limited("promtool");
-    command
-        .args(["check", "rules", "--"])
-        .args(drafts.iter().map(Draft::path));
-    match outcome(&mut command).context("promtool refuses the new rules, so nothing was changed")? {
+    let checked = promtool(drafts.iter().map(Draft::path));
+    match checked.context("promtool refuses the new rules, so nothing was changed")? {
         Some(()) => Ok("promtool accepts the new rules\n"),
         None => Ok("promtool is not installed, so it has not checked the new rules\n"),
     }
+}
+
+/// Has promtool check rule files. `None` if it is not installed.
+pub(super) fn promtool<'a>(files: impl IntoIterator<Item = &'a Path>) -> Result<Option<()>> {
+    outcome(
+        limited("promtool")
+            .args(["check", "rules", "--"])
+            .args(files),
+    )
 }
 
 /// A program that is ended after two minutes.

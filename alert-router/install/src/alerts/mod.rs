@@ -1,7 +1,8 @@
 //! The alert settings of a user, and the rule files that follow from them.
 //!
 //! [`Source`] reads the file, and `gjallarhorn_rules` makes the rules. [`folder`] writes them,
-//! [`reload`] has Prometheus load them, and [`review`] says whether they are in force.
+//! [`reload`] has Prometheus load them, and [`review`] says whether they are in force. [`own`]
+//! adds a person's own rules.
 //!
 //! `command` is the verb `alerts`. `gjallarhorn_rules` finds the cases of a setting in
 //! `settings.rs`, and makes their rules in `custom.rs`. The Helm chart does the same in its
@@ -12,6 +13,7 @@ mod file;
 mod folder;
 pub mod list;
 mod names;
+pub(crate) mod own;
 mod prometheus;
 mod reload;
 pub(crate) mod remark;
@@ -25,7 +27,7 @@ mod value;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use folder::FOLDER;
+pub(crate) use folder::{FOLDER, differences};
 pub use schema::schema;
 pub(crate) use source::{RuleFile, beside};
 pub use source::{SETTINGS, Source, rule_files};

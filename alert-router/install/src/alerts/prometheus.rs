@@ -15,6 +15,7 @@ use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_rules::settings::names_host;
 
 use super::names::{listed, shown, suggestion};
+use super::own;
 use super::source::RuleFile;
 
 /// The Prometheus at this URL, with the password that the configuration has for it.
@@ -98,10 +99,29 @@ impl Loaded {
             .any(|group| Path::new(&group.file).starts_with(folder))
     }
 
+    /// Whether it loads just these copies of a person's own files, beside our rules.
+    pub(super) fn has_own(&self, files: &[RuleFile]) -> bool {
+        let ours = self
+            .groups
+            .iter()
+            .find(|group| group.name == WATCHDOG_GROUP);
+        let folder = ours.and_then(|group| Path::new(&group.file).parent());
+        let paths = self.groups.iter().map(|group| Path::new(&group.file));
+        let loaded = paths
+            .filter(|path| path.parent() == folder)
+            .filter_map(|path| path.file_name()?.to_str());
+        let wanted = files.iter().map(|file| file.name.as_str());
+        let is_own = |name: &&str| name.starts_with(own::PREFIX);
+        BTreeSet::from_iter(loaded.filter(is_own)) == BTreeSet::from_iter(wanted.filter(is_own))
+    }
+
     /// The first thing that tells its rules from these files.
     pub(super) fn difference(&self, files: &[RuleFile]) -> Result<Option<Difference>> {
         let mut wanted = BTreeMap::new();
-        for file in files {
+        for file in files
+            .iter()
+            .filter(|file| !file.name.starts_with(own::PREFIX))
+        {
             wanted.extend(recorded_settings(&file.text)?);
         }
         for (name, settings) in &wanted {

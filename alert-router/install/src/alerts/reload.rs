@@ -47,9 +47,10 @@ pub(super) async fn reload(api: Option<&Api>, folder: &Path, files: &[RuleFile])
     };
     let mut tries = if told == Told::BySignal { TRIES } else { 0 };
     loop {
-        let found = Loaded::ask(api)
-            .await
-            .and_then(|loaded| Ok((loaded.difference(files)?, loaded.uses(folder))));
+        let found = Loaded::ask(api).await.and_then(|loaded| {
+            let of_own = (!loaded.has_own(files)).then_some(Difference::Other(None));
+            Ok((loaded.difference(files)?.or(of_own), loaded.uses(folder)))
+        });
         let text = match found {
             Ok((None, _)) if told == Told::Not => {
                 return Verdict::InForce.because("Prometheus has these settings. If a file was written, reload it");

@@ -11,6 +11,7 @@ use gjallarhorn_rules::settings::{Case, Scope, Setting, Settings, names_host};
 
 use super::folder::{FOLDER, differences};
 use super::list::applies_to;
+use super::own::{self, Own};
 use super::prometheus::{Difference, Known, Loaded, Named, api_at};
 use super::remark::{Remark, Verdict};
 use super::source::Source;
@@ -25,16 +26,47 @@ const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 /// The program was built with damaged files.
 pub(crate) async fn remarks(
     source: &Source,
+    own: &Own,
     url: Option<&String>,
     config: &Config,
 ) -> Result<Vec<Remark>> {
     let (api, loaded) = match ask(url, config).await {
         Ok(both) => both,
-        Err(error) => return on_disk(source, &format!("{error:#}")).await,
+        Err(error) => {
+            let remarks = on_disk(source, &format!("{error:#}")).await?;
+            return Ok([remarks, of_own(own, None)].concat());
+        }
     };
     let mut remarks = in_prometheus(source, &api, &loaded).await?;
-    remarks.extend(unwatched::remarks(&api, &loaded, config.partner.as_ref()).await);
+    remarks.extend(of_own(own, Some(&loaded)));
+    remarks.extend(unwatched::remarks(&api, &loaded).await);
     Ok(remarks)
+}
+
+/// Whether a person's own rules are in force.
+fn of_own(own: &Own, loaded: Option<&Loaded>) -> Vec<Remark> {
+    let (copies, folder) = (Path::new(FOLDER), own.folder.display());
+    let (changed, unwanted) = differences(copies, &own.files);
+    let is_copied =
+        changed.is_empty() && !unwanted.iter().any(|name| name.starts_with(own::PREFIX));
+    let is_loaded = loaded.map(|loaded| loaded.has_own(&own.files));
+
+    let verdict = if (copies.exists() && !is_copied) || is_loaded == Some(false) {
+        Some(Verdict::NotInForce.because(format!(
+            "Prometheus does not have the rules that are in {folder} now. {APPLY}"
+        )))
+    } else if own.files.is_empty() || !own.mistakes.is_empty() {
+        None
+    } else if loaded.is_some_and(|loaded| loaded.uses(&own.folder)) {
+        Some(Verdict::NotInForce.because(format!(
+            "Prometheus loads your rules twice. Remove {folder} from its `rule_files`"
+        )))
+    } else if loaded.is_some() {
+        Some(Verdict::InForce.because(format!("Prometheus has your rules of {folder}")))
+    } else {
+        Some(Verdict::NotChecked.because(format!("whether Prometheus has your rules of {folder}")))
+    };
+    own.mistakes.iter().cloned().chain(verdict).collect()
 }
 
 async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Vec<Remark>> {
@@ -81,7 +113,10 @@ async fn ask(url: Option<&String>, config: &Config) -> Result<(Api, Loaded)> {
 /// What can be said without Prometheus. `why` it was not asked.
 async fn on_disk(source: &Source, why: &str) -> Result<Vec<Remark>> {
     let (folder, has_settings) = (Path::new(FOLDER), source.settings != Settings::default());
-    let is_outdated = |files| differences(folder, files) != (Vec::new(), Vec::new());
+    let is_outdated = |files| {
+        let (changed, unwanted) = differences(folder, files);
+        !changed.is_empty() || unwanted.iter().any(|name| !name.starts_with(own::PREFIX))
+    };
     let verdict = if folder.exists() && is_outdated(&source.rule_files()?) {
         Some(Verdict::NotInForce.because(format!(
             "{FOLDER} has other rules than the settings make. {APPLY}"

@@ -6,6 +6,7 @@ use gjallarhorn_daemon::config::Config;
 use gjallarhorn_service::runtime;
 
 use super::finding::{Finding, Kind};
+use crate::alerts::own::Own;
 use crate::alerts::remark::{Remark, Verdict};
 use crate::alerts::{self, Source, review};
 use crate::flags::CheckOptions;
@@ -21,7 +22,8 @@ pub(super) fn look(config: &Config, file: Option<&Path>, flags: &CheckOptions) -
         .as_ref()
         .or(config.prometheus.as_ref())
         .filter(|_| !flags.offline);
-    let remarks = runtime::block_on(async { review::remarks(&source, url, config).await });
+    let own = Own::read(file, Path::new(alerts::FOLDER));
+    let remarks = runtime::block_on(async { review::remarks(&source, &own, url, config).await });
     let finding = |remark: Remark| {
         let kind = match remark.verdict {
             Verdict::InForce => Kind::Good,

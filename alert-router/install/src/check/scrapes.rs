@@ -241,10 +241,10 @@ fn instances(prometheus: &Prometheus) -> Vec<Finding> {
             // `setup` gives no host an address as its name.
             if !is_address && is_host(&instance) {
                 let what = format!(
-                    "{name} answers at {target}, which was the address of {instance}. If {instance} has another address now, run this. \
-                     Otherwise make {instance} the hostname of that machine:"
+                    "{name} answers at {target}, which was the address of {instance}. If you have renamed that host, the first \
+                     command offers to replace its name. If {instance} has another address now, run the second:"
                 );
-                finding.with_setup = Some((what, format!("{SETUP} {instance}=ADDRESS")));
+                finding.with_setup = Some((what, format!("{SETUP}\n{SETUP} {instance}=ADDRESS")));
             }
             findings.push(finding);
         }

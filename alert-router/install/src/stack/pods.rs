@@ -50,21 +50,29 @@ impl Pod {
 impl Pod {
     /// Answers on its port of a loopback address, as an exporter with this role.
     pub(crate) fn answer_at(self, ip: &str, role: &str, is_active: bool) {
-        use std::io::{BufRead as _, BufReader, Write as _};
-
-        let listener = std::net::TcpListener::bind(self.beside(ip)).unwrap();
         let value = u8::from(is_active);
         let page = format!("# A page\ngjallarhorn_role_active{{role=\"{role}\"}} {value}\n");
-        std::thread::spawn(move || {
-            for mut stream in listener.incoming().map_while(Result::ok) {
-                let mut head = BufReader::new(&stream).lines().map_while(Result::ok);
-                head.find(String::is_empty);
-                let length = page.len();
-                let _ = write!(
-                    stream,
-                    "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: {length}\r\n\r\n{page}"
-                );
-            }
-        });
+        answer(&self.beside(ip), page);
     }
+}
+
+/// Answers with a page at `HOST:PORT`. Returns that with the port that it has got.
+#[cfg(test)]
+pub(crate) fn answer(address: &str, page: String) -> String {
+    use std::io::{BufRead as _, BufReader, Write as _};
+
+    let listener = std::net::TcpListener::bind(address).unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    std::thread::spawn(move || {
+        for mut stream in listener.incoming().map_while(Result::ok) {
+            let mut head = BufReader::new(&stream).lines().map_while(Result::ok);
+            head.find(String::is_empty);
+            let length = page.len();
+            let _ = write!(
+                stream,
+                "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: {length}\r\n\r\n{page}"
+            );
+        }
+    });
+    address
 }

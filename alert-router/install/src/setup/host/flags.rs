@@ -48,6 +48,11 @@ pub(super) fn changed(text: &str, changes: &[Change]) -> Option<String> {
     ))
 }
 
+/// The words of the last `ARGS`; `None` unless that is in quotes.
+pub(super) fn words(text: &str) -> Option<Vec<&str>> {
+    Some(text[arguments(text)?].split_whitespace().collect())
+}
+
 /// What is between the quotes of the last `ARGS`.
 fn arguments(text: &str) -> Option<Range<usize>> {
     let is_line_start = |at: &usize| {

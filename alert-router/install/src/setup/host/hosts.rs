@@ -15,6 +15,9 @@ use crate::stack::system::hostname;
 
 const PORT: u16 = 19134;
 const NODE_EXPORTER_PORT: u16 = 9100;
+pub(super) const IPMI_PORT: u16 = 9290;
+/// How long an ipmi_exporter may take. It asks the BMC anew for each page.
+pub(super) const IPMI_SECONDS: u64 = 50;
 
 const ADVICE: &str = "\
 nothing was changed, because not every exporter answers.
@@ -25,14 +28,22 @@ nothing was changed, because not every exporter answers.
 - --skip-check adds a host that is switched off, or whose exporter needs TLS or a password";
 
 /// A host to monitor.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Host {
     /// The label `instance`, and so the first word on the phone.
     pub(super) name: String,
+    /// Whether that name needs no question, as one that a person has written before `=`.
+    pub(super) is_name_given: bool,
+    /// The name in the list whose place it takes.
+    pub(super) replaces: Option<String>,
     /// `HOST:PORT` of its exporter.
     pub(super) address: String,
     /// The same of its node_exporter, if it has one.
     pub(super) node_exporter: Option<String>,
+    /// The same of its ipmi_exporter.
+    pub(super) ipmi: Option<String>,
+    /// The addresses of its network cards.
+    pub(super) cards: BTreeSet<String>,
     /// The chart's pods that have answered on it.
     pub(super) pods: Vec<Pod>,
     /// Whether its exporter has answered.
@@ -57,21 +68,30 @@ impl Host {
             network::is_same(old, new) || !network::is_listening(old) || is_one_exporter(old, new),
             "{old} and {new} are both called {name}, and {old} still answers. Give one of them another hostname, or write \
              NAME={}. To watch only {new}, first run: sudo gjallarhorn-router setup --remove {name}",
-            new.strip_suffix(&format!(":{PORT}")).unwrap_or(new)
+            as_typed(new)
         );
         Ok(())
     }
 }
 
+/// `HOST:PORT` without the usual port.
+pub(super) fn as_typed(address: &str) -> &str {
+    address.strip_suffix(&format!(":{PORT}")).unwrap_or(address)
+}
+
 /// Whether two addresses lead to one exporter, as those of a cable and of Wi-Fi do. The network
 /// cards tell that, because a cloned SD card has the same hostname and machine id.
-fn is_one_exporter(one: &str, other: &str) -> bool {
-    let cards = |address| {
-        let page = exporter(address).unwrap_or_default();
-        BTreeSet::from_iter(labels(&page, "host_network_info", "address").map(str::to_owned))
+pub(super) fn is_one_exporter(one: &str, other: &str) -> bool {
+    let cards = |address| cards(&exporter(address).unwrap_or_default());
+    let has_same_cards = || {
+        let own = cards(one);
+        !own.is_empty() && own == cards(other)
     };
-    let own = cards(one);
-    port_of(one) == port_of(other) && !own.is_empty() && own == cards(other)
+    network::is_same(one, other) || (port_of(one) == port_of(other) && has_same_cards())
+}
+
+fn cards(page: &str) -> BTreeSet<String> {
+    BTreeSet::from_iter(labels(page, "host_network_info", "address").map(str::to_owned))
 }
 
 /// A host as it was typed.
@@ -213,6 +233,25 @@ pub(super) fn node_exporter(address: &str) -> Option<String> {
     page.contains("node_exporter_build_info").then_some(address)
 }
 
+/// The same of its ipmi_exporter.
+pub(super) fn ipmi(address: &str) -> Option<String> {
+    let address = network::with_port(address, IPMI_PORT);
+    // A firewall may drop the request, which is not worth the long wait.
+    if !network::is_listening(&address) {
+        return None;
+    }
+    let page = network::get_plain(&address, "/metrics", IPMI_SECONDS).ok()?;
+    page.contains("\nipmi_up{").then_some(address)
+}
+
+/// The hostname that the exporter at this address reports, without its domain.
+pub(super) fn reported_name(address: &str) -> Option<String> {
+    let page = exporter(address).ok()?;
+    let name = labels(&page, "node_conformity_info", "hostname").next()?;
+    let is_name = is_host(name) && !is_ip(name) && name.starts_with(char::is_alphanumeric);
+    is_name.then(|| short(name).to_owned())
+}
+
 /// Whether a pod answers beside the exporter of a host. If so, a line says that.
 pub(super) fn has_pod(name: &str, address: &str, pod: Pod) -> bool {
     let is_active = |address: &str| {
@@ -262,6 +301,10 @@ fn host(typed: &Typed, page: Option<&str>) -> Result<Host> {
     }
     Ok(Host {
         name,
+        is_name_given: typed.name.is_some(),
+        replaces: None,
+        ipmi: page.and_then(|_| ipmi(&address)),
+        cards: cards(page.unwrap_or_default()),
         address,
         node_exporter,
         pods,

@@ -16,7 +16,8 @@ use super::daemon::Daemon;
 use super::flags::{self, Change};
 use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{
-    File, Kind, Reader, Record, alertmanager, network, pair_access, pair_secrets, ports, prometheus,
+    File, Kind, Reader, Record, alertmanager, network, pair_access, pair_secrets, ports,
+    prometheus, retention,
 };
 
 /// By this line a later run knows the servers that `setup` has installed.
@@ -42,17 +43,15 @@ fn local_links(port: u16) -> String {
 /// Writes the flags of a server that apt is about to install, so that it never listens on other
 /// addresses.
 pub(super) fn before_install(package: &str, port: u16) -> Result<()> {
-    let wanted = match package {
-        _ if package == PROMETHEUS.package => vec![local_links(port), loopback(port)],
-        _ if package == ALERTMANAGER.package => vec![NO_CLUSTER.into(), loopback(port)],
-        _ => vec![loopback(port)],
-    };
-    let (path, changes) = (
-        defaults(package),
-        wanted.into_iter().map(Change::Add).collect::<Vec<_>>(),
-    );
+    let path = defaults(package);
     // A package that was removed has left its file. An address in it stays.
     let old = disk::read(&path)?.unwrap_or_else(|| "ARGS=\"\"\n".into());
+    let (mut changes, first) = if package == PROMETHEUS.package {
+        (retention::of_new(&old), local_links(port))
+    } else {
+        (Vec::new(), NO_CLUSTER.into())
+    };
+    changes.extend([first, loopback(port)].map(Change::Add));
     let Some(new) = flags::changed(&old, &changes).filter(|_| !old.contains(MARK)) else {
         return Ok(());
     };
@@ -74,11 +73,9 @@ pub(super) fn files(
     record: &Record,
 ) -> Result<Vec<File>> {
     let other = Other::of(config);
-    // Version 0.2.0 wrote no mark, but its record shows which servers were new.
-    let own_prometheus = is_marked(prometheus)? || record.has_edit(prometheus::NAMES_MACHINE);
     let own_alertmanager =
         is_marked(alertmanager)? || record.has_edit(alertmanager::REPLACES_EXAMPLE);
-    let of_prometheus = match (own_prometheus, &other) {
+    let mut of_prometheus = match (is_own_prometheus(prometheus, record)?, &other) {
         (false, _) => Vec::new(),
         (true, None) => close_prometheus(prometheus),
         (true, Some(_)) if prometheus.command.0.contains(&loopback(ports::SPARE)) => {
@@ -94,6 +91,7 @@ pub(super) fn files(
             ]
         }
     };
+    of_prometheus.extend(longer_retention(prometheus, record)?);
     let of_alertmanager = match &other {
         Some(other) => {
             let has_password = pair_access::is_used(&config.alertmanager_access);
@@ -111,6 +109,21 @@ pub(super) fn files(
         file(alertmanager, Reader::AlertmanagerFlags, of_alertmanager)?,
     ];
     Ok(files.into_iter().flatten().collect())
+}
+
+/// The flags that a Prometheus of an earlier `setup` lacks to keep its data for a year.
+pub(super) fn longer_retention(prometheus: &Daemon, record: &Record) -> Result<Vec<Change>> {
+    let is_running = prometheus.unit.pid.is_some() && is_debians(prometheus);
+    if !is_running || !is_own_prometheus(prometheus, record)? {
+        return Ok(Vec::new());
+    }
+    let text = disk::read(&defaults(PROMETHEUS.package))?.unwrap_or_default();
+    Ok(retention::of_running(&text, prometheus))
+}
+
+/// Version 0.2.0 wrote no mark, but its record shows which servers were new.
+fn is_own_prometheus(daemon: &Daemon, record: &Record) -> Result<bool> {
+    Ok(is_marked(daemon)? || record.has_edit(prometheus::NAMES_MACHINE))
 }
 
 fn is_marked(daemon: &Daemon) -> Result<bool> {

@@ -13,7 +13,7 @@ use super::hosts::{self, Host};
 use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::router_down::Direct;
 use super::targets::Targets;
-use super::{File, Reader, Record, network, record_file};
+use super::{File, Reader, Record, listen, network, prometheus, record_file};
 use crate::alerts::FOLDER;
 use crate::flags::SetupOptions;
 use crate::stack::receiver;
@@ -95,7 +95,41 @@ pub(super) fn own_host(
     if is_listed || record.notes.contains_key(UNWATCHED) {
         return None;
     }
-    hosts::if_it_answers("127.0.0.1")
+    hosts::if_it_answers("127.0.0.1").map(|host| Host {
+        is_name_given: true,
+        ..host
+    })
+}
+
+/// What another run would correct in a Prometheus that runs.
+fn of_prometheus(daemon: &Daemon, record: &Record) -> Result<Vec<String>> {
+    let mut sentences = Vec::new();
+    if !listen::longer_retention(daemon, record)?.is_empty() {
+        sentences.push(
+            "Prometheus keeps only 15 days, but the history and the dashboards show 30".to_owned(),
+        );
+    }
+    // `check` says elsewhere that it does not answer.
+    let Ok(scraping) = prometheus::Configuration::read(daemon) else {
+        return Ok(sentences);
+    };
+    if scraping.has_dead_example() {
+        sentences.push(
+            "the job `node` of Debian's example scrapes a node_exporter that is not installed"
+                .to_owned(),
+        );
+    }
+    let mut targets = Targets::read(daemon)?;
+    if let Ok(foreign) = scraping.foreign_targets(&targets) {
+        targets.foreign = foreign;
+        let hosts = targets.hosts().collect();
+        let found = network::at_once(hosts, |(name, address)| {
+            let sentence = format!("nobody scrapes the ipmi_exporter of {name}");
+            targets.new_ipmi(address).map(|_| sentence)
+        });
+        sentences.extend(found);
+    }
+    Ok(sentences)
 }
 
 /// What another run would correct, in sentences for `check`.
@@ -114,6 +148,9 @@ pub(crate) fn outdated(config_file: &Path, config: &Config) -> Result<Vec<String
     if !record.notes.contains_key(UNWATCHED) && hosts::is_unscraped(&prometheus, "127.0.0.1") {
         sentences
             .push("this machine does not watch itself: its exporter is not scraped".to_owned());
+    }
+    if prometheus.unit.pid.is_some() {
+        sentences.extend(of_prometheus(&prometheus, &record)?);
     }
     let alertmanager = Daemon::find(&ALERTMANAGER, config);
     // Only its process shows where its files are, and which group must be able to read them.

@@ -1,7 +1,7 @@
 //! `setup HOST...`: makes this machine the one that monitors these hosts.
 //!
 //! 1. [`hosts`] asks their exporters, [`router`] asks for a target, and [`packages`] offers what is
-//!    missing. [`machine`] follows a new address, or a move to another machine.
+//!    missing. [`machine`] follows a new address or machine, and [`rename`] a host's new name.
 //! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and
 //!    [`grafana`] plan the files for the servers that [`daemon`] finds. What is there already is
 //!    left alone, so a second run completes a killed one.
@@ -32,7 +32,9 @@ mod ports;
 mod program;
 mod prometheus;
 mod reload;
+mod rename;
 mod report;
+mod retention;
 mod router;
 mod router_down;
 mod run;
@@ -148,8 +150,9 @@ pub(super) fn set_up(
         &mut record,
     ));
     if flags.hosts.is_empty() {
-        hosts.extend(targets.with_new_pods(&flags.remove));
+        hosts.extend(targets.with_news(&hosts, &flags.remove));
     }
+    rename::offer(&mut hosts, &targets, prometheus, flags)?;
     let run = Run {
         config_file,
         old,

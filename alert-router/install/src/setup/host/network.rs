@@ -14,6 +14,19 @@ pub(super) fn get_plain(address: &str, path: &str, seconds: u64) -> Result<Strin
     block_on(plain_page(address, path, within(seconds)))
 }
 
+/// What `ask` finds for each item. A host that is off makes no other one wait.
+pub(super) fn at_once<T: Send, F: Send>(
+    items: Vec<T>,
+    ask: impl Fn(T) -> Option<F> + Sync,
+) -> Vec<F> {
+    std::thread::scope(|scope| {
+        let start = |item| scope.spawn(|| ask(item));
+        let threads: Vec<_> = items.into_iter().map(start).collect();
+        let ended = threads.into_iter();
+        ended.filter_map(|thread| thread.join().ok()?).collect()
+    })
+}
+
 /// The value of a sample without labels on a page of metrics.
 pub(super) fn sample(page: &str, name: &str) -> Option<f64> {
     page.lines()

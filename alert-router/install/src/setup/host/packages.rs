@@ -1,4 +1,4 @@
-//! Offers to install and start what is missing of Prometheus, Alertmanager and node_exporter.
+//! Offers to install and start what is missing of Prometheus and Alertmanager.
 
 use std::path::Path;
 
@@ -14,9 +14,7 @@ use super::{first_files, listen, network, ports};
 use crate::flags::SetupOptions;
 use crate::setup::service;
 use crate::stack::prometheus_version::{too_old, too_old_alertmanager, too_old_server};
-use crate::stack::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl, until};
-
-pub(super) const NODE_EXPORTER: &str = "prometheus-node-exporter";
+use crate::stack::system::{Unit, run, systemctl};
 
 /// What is missing.
 #[derive(Debug, Default)]
@@ -29,12 +27,12 @@ pub(super) struct Missing {
 }
 
 impl Missing {
-    /// `offers_all`: node_exporter too, which is not needed.
+    /// `is_first`: no run has come to its end yet.
     ///
     /// # Errors
     /// One of the servers is not a service of this machine, but there is one. One of them is too
     /// old, or would be.
-    pub(super) fn find(config: &Config, offers_all: bool, has_partner: bool) -> Result<Missing> {
+    pub(super) fn find(config: &Config, is_first: bool, has_partner: bool) -> Result<Missing> {
         let mut missing = Missing::default();
         for (program, named) in [
             (&PROMETHEUS, config.prometheus.as_slice()),
@@ -73,7 +71,7 @@ impl Missing {
             refuse(old_prometheus(config))?;
         }
         // One that an earlier release has set up works, unless it must send mail.
-        let needs_new = offers_all || config.mail.is_some();
+        let needs_new = is_first || config.mail.is_some();
         if needs_new && !missing.packages.contains(&ALERTMANAGER.package) {
             refuse(old_alertmanager(config))?;
         }
@@ -82,13 +80,6 @@ impl Missing {
                 .filter(|unit| unit.is_disabled())
                 .map(|unit| unit.name),
         );
-        if offers_all
-            && has_apt
-            && Unit::find(NODE_EXPORTER_UNITS).is_none()
-            && !node_exporter_answers()
-        {
-            missing.add(NODE_EXPORTER, 9100);
-        }
         Ok(missing)
     }
 
@@ -127,9 +118,6 @@ impl Missing {
             print(&format!("\nIt would {what}.\n"));
             return Ok(&[]);
         } else if !flags.yes && !ask_yes(&format!("\nMay setup {what}?"), true)? {
-            if self.stopped.is_empty() && self.packages == [NODE_EXPORTER] {
-                return Ok(&[]);
-            }
             bail!(
                 "nothing was changed. It needs a running Prometheus and Alertmanager on this machine"
             );
@@ -176,10 +164,6 @@ impl Missing {
                 .chain(units)
                 .collect::<Vec<_>>(),
         )?;
-        // It is scraped only if it answers.
-        until(60, || {
-            (!self.packages.contains(&NODE_EXPORTER) || node_exporter_answers()).then_some(())
-        });
         Ok(&self.packages)
     }
 }
@@ -229,8 +213,4 @@ fn version_of_program(daemon: &Daemon) -> Option<String> {
         .filter(|path| path.ends_with(daemon.program.prefix))?;
     let said = run(20, &[program, "--version"]).ok()?;
     Some(said.split_once(", version ")?.1.to_owned())
-}
-
-fn node_exporter_answers() -> bool {
-    network::get_plain("127.0.0.1:9100", "/", 5).is_ok()
 }

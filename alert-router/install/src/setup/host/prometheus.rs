@@ -5,20 +5,25 @@ use std::path::Path;
 
 use anyhow::{Result, bail, ensure};
 use gjallarhorn_daemon::api::prometheus_pages::{ActiveTargets, Alertmanagers, Page, Rules};
-use gjallarhorn_setup::yaml::{Action, Edit, items, quoted, texts};
+use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
 use yaml_serde::Value;
 
 use super::daemon::Daemon;
-use super::targets::{ALERTMANAGERS, List, Targets};
-use super::{File, Kind, Reader, network, pair_access, pair_secrets};
+use super::targets::{ALERTMANAGERS, BMCS, List, Targets};
+use super::{File, Kind, Reader, hosts, network, pair_access, pair_secrets};
+use crate::alerts::own::Own;
 use crate::alerts::{self, FOLDER};
-use crate::stack::system::until;
+use crate::stack::system::{NODE_EXPORTER_UNITS, Unit, until};
 
 /// The rules of the exporter's package, which have no settings.
 const PACKAGED: &str = "/usr/share/gjallarhorn-exporter/rules";
 
 /// The comment by which a record of version 0.2.0 shows that `setup` has installed Prometheus.
 pub(super) const NAMES_MACHINE: &str = "messages begin with this name";
+
+/// The job of Debian's example file for the node_exporter of this machine.
+const EXAMPLE_JOB: &str = "job_name: node\nstatic_configs:\n  - targets: ['localhost:9100']";
 
 /// How many seconds it may take to discover something.
 const DISCOVERY: u64 = 12;
@@ -136,6 +141,23 @@ impl<'a> Configuration<'a> {
         })
     }
 
+    /// Whether it has that job of Debian's example unchanged, but no node_exporter. ScrapeFailing
+    /// would fire for good.
+    pub(super) fn has_dead_example(&self) -> bool {
+        let jobs = items(&self.tree["scrape_configs"]);
+        yaml::tree(EXAMPLE_JOB).is_ok_and(|job| jobs.contains(&job))
+            && Unit::find(NODE_EXPORTER_UNITS).is_none()
+            && !network::is_listening("localhost:9100")
+    }
+
+    /// Removes such a job.
+    pub(super) fn remove_dead_example(&mut self) -> Result<()> {
+        if self.has_dead_example() {
+            self.file.edit(without_example())?;
+        }
+        Ok(())
+    }
+
     /// Whether a list has a job.
     pub(super) fn scrapes(&self, list: &List) -> bool {
         self.job_of(list).is_some()
@@ -155,10 +177,15 @@ impl<'a> Configuration<'a> {
                 .and_then(|number| number.parse().ok())
                 .is_some_and(|seconds: u32| seconds <= 120);
         // The rules need a sample every two minutes.
-        let interval = if is_often {
-            ""
+        let interval = if list.job == BMCS {
+            format!(
+                "\nscrape_interval: 1m\nscrape_timeout: {}s",
+                hosts::IPMI_SECONDS
+            )
+        } else if is_often {
+            String::new()
         } else {
-            "\nscrape_interval: 1m"
+            "\nscrape_interval: 1m".to_owned()
         };
         let password = if list.job == ALERTMANAGERS {
             self.password()
@@ -278,25 +305,62 @@ impl<'a> Configuration<'a> {
     }
 }
 
+fn without_example() -> Edit {
+    Edit::new(
+        Action::Remove,
+        "scrape_configs",
+        EXAMPLE_JOB,
+        "put back by --undo",
+    )
+}
+
 fn static_targets(section: &Value) -> impl Iterator<Item = &str> {
     items(&section["static_configs"])
         .iter()
         .flat_map(|group| texts(&group["targets"]))
 }
 
-/// The rule files for the settings in this file.
+/// The rule files for the settings in this file and for a person's own rules, and the deletion of
+/// all others. A mistake in a person's rules is printed, and stops nothing.
 pub(super) fn rules(settings: &Path) -> Result<Vec<File>> {
-    let file = |rules: alerts::RuleFile| {
+    let folder = Path::new(FOLDER);
+    let own = Own::read(Some(settings), folder);
+    for mistake in &own.mistakes {
+        print(&format!("warning: {}\n", mistake.text));
+    }
+    let wanted = [alerts::rule_files(settings)?, own.files].concat();
+    let (_, unwanted) = alerts::differences(folder, &wanted);
+
+    let file = |(name, text): (String, Option<String>)| {
+        let path = folder.join(name);
         File::new(
-            &Path::new(FOLDER).join(rules.name),
+            &path,
             Kind::Generated,
             Reader::Prometheus,
             "the alert rules",
-            Some(rules.text),
+            text,
         )
     };
-    alerts::rule_files(settings)?
+    let written = wanted
         .into_iter()
-        .map(file)
-        .collect()
+        .map(|one: alerts::RuleFile| (one.name, Some(one.text)));
+    let deleted = unwanted.into_iter().map(|name| (name, None));
+    written.chain(deleted).map(file).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_example_job_is_removed_with_a_comment_in_it_and_put_back() {
+        let first = "scrape_configs:\n  - job_name: 'prometheus'\n\n";
+        let old = format!(
+            "{first}  - job_name: node\n    # A comment.\n    static_configs:\n      - targets: ['localhost:9100']\n"
+        );
+        let new = without_example().apply(&old).unwrap();
+        assert_eq!(yaml::tree(&new).unwrap(), yaml::tree(first).unwrap());
+        let back = without_example().revert(&new).unwrap();
+        assert!(back.contains("localhost:9100"), "{back}");
+    }
 }

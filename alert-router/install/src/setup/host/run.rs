@@ -33,6 +33,10 @@ const REMOVED: &str = "\
 Its open alerts end as \"removed\" within ten minutes. If one stays, this lists and closes it: sudo gjallarhorn-router close
 ";
 
+const RENAMED: &str = "\
+Its open alerts end as \"removed\", and ring once more under the new name. If alerts.yaml names it, change that too.
+";
+
 const UNREPORTED: &str = "\
 warning: Alertmanager cannot send to your targets itself, so it cannot tell you when the router is down. A heartbeat can: `setup` \
 without hosts asks for one.
@@ -105,6 +109,7 @@ impl Run<'_> {
                 files.push(list.file()?);
             }
         }
+        scraping.remove_dead_example()?;
         files.extend(self.route_alerts(&mut routing, setup, &token, record)?);
         files.extend(listen::files(
             self.prometheus,
@@ -292,6 +297,11 @@ impl Run<'_> {
         }
         report::scraped(self.prometheus, self.hosts)
             .map_err(|error| anyhow::anyhow!("{error:#}\n{stays}"))?;
+        for host in self.hosts {
+            if let Some(old) = &host.replaces {
+                print(&format!("{old} is now called {}. {RENAMED}", host.name));
+            }
+        }
         if !self.flags.remove.is_empty() {
             print(&format!(
                 "No longer monitored: {}\n",

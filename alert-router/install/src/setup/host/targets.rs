@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_daemon::names::without_port;
+use gjallarhorn_daemon::names::{is_ip, is_this_machine, port_of, short, without_port};
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_service::bounded::without_mark;
 use gjallarhorn_setup::disk;
@@ -26,7 +26,10 @@ pub(super) const EXPORTERS: &str = "gjallarhorn-exporter";
 pub(super) const ROUTER: &str = "gjallarhorn-router";
 /// The job that has the password of a pair.
 pub(super) const ALERTMANAGERS: &str = "gjallarhorn-alertmanagers";
+/// The job that gives an ipmi_exporter its time.
+pub(super) const BMCS: &str = "gjallarhorn-ipmi";
 const NODE: &str = "node";
+const IPMI: &str = "ipmi";
 
 /// An item of a list.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
@@ -45,6 +48,11 @@ impl Group {
         Pod::of_job(self.label("job")).is_some()
     }
 
+    /// Whether it is the exporter of another project on one of the hosts.
+    fn is_companion(&self) -> bool {
+        [NODE, IPMI].contains(&self.label("job"))
+    }
+
     fn is_called(&self, name: &str) -> bool {
         self.label("instance").eq_ignore_ascii_case(name)
     }
@@ -60,10 +68,13 @@ impl Group {
         self.is_called(text) || self.targets.iter().any(is_address)
     }
 
-    /// Whether it is a pod that a person means by `HOST:PORT`. The host may be its name.
-    fn is_pod_meant(&self, text: &str) -> bool {
-        Pod::of_job(self.label("job"))
-            .is_some_and(|pod| pod.beside(text) == text && self.is_meant(without_port(text)))
+    /// Whether it is a further exporter of a host that a person means by `HOST:PORT`. The host may
+    /// be its name.
+    fn is_further_meant(&self, text: &str) -> bool {
+        let has_port = |target: &String| port_of(target) == port_of(text);
+        (self.is_pod() || self.is_companion())
+            && self.targets.iter().any(has_port)
+            && self.is_meant(without_port(text))
     }
 }
 
@@ -165,6 +176,7 @@ pub(super) struct Targets {
     pub(super) router: List,
     pub(super) others: List,
     alertmanagers: List,
+    bmcs: List,
     /// What somebody's own jobs scrape: job and address.
     pub(super) foreign: Vec<(String, String)>,
 }
@@ -187,17 +199,27 @@ impl Targets {
                 ALERTMANAGERS,
                 "the Alertmanagers of the pair",
             )?,
+            bmcs: List::read(&folder, "ipmi.yml", BMCS, "the ipmi_exporters")?,
             foreign: Vec::new(),
         })
     }
 
-    pub(super) fn lists(&self) -> [&List; 4] {
+    pub(super) fn lists(&self) -> [&List; 5] {
         [
             &self.exporters,
             &self.router,
             &self.others,
             &self.alertmanagers,
+            &self.bmcs,
         ]
+    }
+
+    /// The exporters of a host, also those of other projects.
+    fn of_host<'a>(&'a mut self, name: &'a str) -> impl Iterator<Item = &'a mut Group> {
+        let others = self.others.groups.iter_mut().chain(&mut self.bmcs.groups);
+        let all = self.exporters.groups.iter_mut();
+        all.chain(others.filter(|group| group.is_companion()))
+            .filter(move |group| group.is_called(name))
     }
 
     /// Moves the Alertmanagers to the list whose job has the password, which no other server must
@@ -242,35 +264,65 @@ impl Targets {
         })
     }
 
-    /// The hosts on which a pod answers that is not in the list yet. `removed` are about to leave.
-    pub(super) fn with_new_pods(&self, removed: &[String]) -> Vec<Host> {
-        let groups = &self.exporters.groups;
-        let mut found = Vec::new();
-        for group in groups.iter().filter(|one| one.label("job") == EXPORTERS) {
-            let name = group.label("instance");
-            // A person has written a group with several targets, which are not one host.
-            let [address] = &group.targets[..] else {
-                continue;
-            };
-            if removed.iter().any(|text| group.is_meant(name_in(text))) {
-                continue;
-            }
-            let is_new = |pod: &Pod| {
-                !groups.iter().any(|known| known.is_at(&pod.beside(address)))
-                    && hosts::has_pod(name, address, *pod)
-            };
-            let pods: Vec<Pod> = PODS.into_iter().filter(is_new).collect();
-            if !pods.is_empty() {
-                found.push(Host {
-                    name: name.to_owned(),
-                    address: address.clone(),
-                    node_exporter: None,
-                    pods,
-                    answers: false,
-                });
-            }
+    /// The listed hosts that report another name, or on which a further exporter answers. `named`
+    /// were asked already, and `removed` are about to leave.
+    pub(super) fn with_news(&self, named: &[Host], removed: &[String]) -> Vec<Host> {
+        let is_asked = |group: &&Group| {
+            group.label("job") == EXPORTERS
+                && !removed.iter().any(|text| group.is_meant(name_in(text)))
+                && !named.iter().any(|host| group.is_at(&host.address))
+        };
+        let groups = self.exporters.groups.iter().filter(is_asked).collect();
+        network::at_once(groups, |group| self.news_of(group))
+    }
+
+    fn news_of(&self, group: &Group) -> Option<Host> {
+        // A person has written a group with several targets, which are not one host.
+        let [address] = &group.targets[..] else {
+            return None;
+        };
+        let listed = group.label("instance");
+        let is_new = |pod: &Pod| {
+            let mut groups = self.exporters.groups.iter();
+            !groups.any(|known| known.is_at(&pod.beside(address)))
+                && hosts::has_pod(listed, address, *pod)
+        };
+        let mut host = Host {
+            name: listed.to_owned(),
+            address: address.clone(),
+            ipmi: self.new_ipmi(address),
+            pods: PODS.into_iter().filter(is_new).collect(),
+            ..Host::default()
+        };
+
+        // The name of another listed machine means that the two have swapped their addresses.
+        let is_free = |new: &String| {
+            let mut same = self
+                .hosts()
+                .filter(|(name, _)| name.eq_ignore_ascii_case(new));
+            !short(listed).eq_ignore_ascii_case(new)
+                && same.all(|(_, other)| hosts::is_one_exporter(other, address))
+        };
+        let Some(new) = hosts::reported_name(address).filter(is_free) else {
+            return (host.ipmi.is_some() || !host.pods.is_empty()).then_some(host);
+        };
+        // The network will soon forget the old name.
+        let by_name = format!("{new}:{}", port_of(address));
+        let place = without_port(address);
+        if !is_ip(place) && !is_this_machine(place) && network::is_same(&by_name, address) {
+            host.address = by_name;
         }
-        found
+        Some(Host { name: new, ..host })
+    }
+
+    /// The address of an ipmi_exporter that nobody scrapes, on the host with this address.
+    pub(super) fn new_ipmi(&self, address: &str) -> Option<String> {
+        let own = network::with_port(address, hosts::IPMI_PORT);
+        let is_listed = self.bmcs.groups.iter().any(|group| group.is_at(&own));
+        if is_listed || self.scraper(&own).is_some() {
+            return None;
+        }
+        hosts::ipmi(address)
     }
 
     /// The job of somebody else that scrapes this address. Scraped twice, every alert would come
@@ -288,6 +340,9 @@ impl Targets {
     /// One has the name of another host that still answers.
     pub(super) fn add_all(&mut self, hosts: &[Host]) -> Result<()> {
         for host in hosts {
+            if let Some(old) = &host.replaces {
+                self.rename(old, &host.name);
+            }
             // That address stays in the list, under the name that it gets in this run.
             let is_renamed = |old: &str| {
                 let mut others = hosts
@@ -308,7 +363,26 @@ impl Targets {
         Ok(())
     }
 
+    /// The labels that a person has added stay.
+    fn rename(&mut self, old: &str, new: &str) {
+        if self.hosts().any(|(name, _)| name.eq_ignore_ascii_case(new)) {
+            self.forget(old);
+        }
+        for group in self.of_host(old) {
+            group.labels.insert("instance".into(), new.into());
+        }
+    }
+
     fn add(&mut self, host: &Host) {
+        // One that is down follows its host too. On this machine it may listen on loopback only.
+        for group in self.of_host(&host.name) {
+            if group.is_companion()
+                && let [target] = &mut group.targets[..]
+                && !network::is_local(target)
+            {
+                *target = format!("{}:{}", without_port(&host.address), port_of(target));
+            }
+        }
         match self.scraper(&host.address) {
             Some(job) => print(&format!(
                 "{}: your job `{job}` scrapes it already, so it is not added\n",
@@ -322,12 +396,14 @@ impl Targets {
         for pod in PODS {
             self.add_pod(host, pod);
         }
-        if let Some(address) = host
-            .node_exporter
-            .as_ref()
-            .filter(|address| self.scraper(address).is_none())
-        {
+        let is_free = |address: &&String| self.scraper(address).is_none();
+        let [node, ipmi] =
+            [&host.node_exporter, &host.ipmi].map(|one| one.as_ref().filter(is_free));
+        if let Some(address) = node {
             self.others.set(NODE, &host.name, address);
+        }
+        if let Some(address) = ipmi {
+            self.bmcs.set(IPMI, &host.name, address);
         }
     }
 
@@ -361,13 +437,18 @@ impl Targets {
         }
     }
 
-    /// Removes a host by its name or its address, or one of its pods by `HOST:PORT`.
+    /// Removes a host by its name or its address, or a further exporter of it by `HOST:PORT`.
     pub(super) fn remove(&mut self, text: &str) -> Result<()> {
         let text = name_in(text);
-        let groups = &mut self.exporters.groups;
-        if let Some(at) = groups.iter().position(|group| group.is_pod_meant(text)) {
-            groups.remove(at);
-            return Ok(());
+        for list in [&mut self.exporters, &mut self.others, &mut self.bmcs] {
+            if let Some(at) = list
+                .groups
+                .iter()
+                .position(|one| one.is_further_meant(text))
+            {
+                list.groups.remove(at);
+                return Ok(());
+            }
         }
         let Some(name) = self
             .exporters
@@ -386,13 +467,18 @@ impl Targets {
                     .join(", ")
             );
         };
+        self.forget(&name);
+        Ok(())
+    }
+
+    fn forget(&mut self, name: &str) {
         self.exporters
             .groups
             .retain(|group| group.label("instance") != name);
-        self.others
-            .groups
-            .retain(|group| group.label("instance") != name || group.label("job") != NODE);
-        Ok(())
+        for list in [&mut self.others, &mut self.bmcs] {
+            list.groups
+                .retain(|group| group.label("instance") != name || !group.is_companion());
+        }
     }
 
     /// Adds the servers of this machine. Some rules are about them.
@@ -445,11 +531,11 @@ fn name_in(text: &str) -> &str {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
-    use crate::stack::pods::{BACKUP, QUORUM};
+    use crate::stack::pods::{BACKUP, QUORUM, answer};
 
-    fn empty() -> Targets {
+    pub(crate) fn empty() -> Targets {
         let list = || List {
             job: EXPORTERS,
             about: "",
@@ -461,26 +547,28 @@ mod tests {
             router: list(),
             others: list(),
             alertmanagers: list(),
+            bmcs: list(),
             foreign: Vec::new(),
         }
     }
 
-    fn host(name: &str, address: &str, pods: &[Pod]) -> Host {
+    pub(crate) fn host(name: &str, address: &str, pods: &[Pod]) -> Host {
         Host {
             name: name.to_owned(),
             address: address.to_owned(),
-            node_exporter: None,
             pods: pods.to_vec(),
             answers: true,
+            ..Host::default()
         }
     }
 
-    fn listed(targets: &Targets) -> Vec<String> {
+    pub(crate) fn listed(targets: &Targets) -> Vec<String> {
         let line = |group: &Group| {
             let [job, instance] = ["job", "instance"].map(|name| group.label(name));
             format!("{job} {instance} {}", group.targets.join(" "))
         };
-        targets.exporters.groups.iter().map(line).collect()
+        let lists = targets.lists().into_iter();
+        lists.flat_map(|list| &list.groups).map(line).collect()
     }
 
     #[test]
@@ -528,11 +616,35 @@ mod tests {
         BACKUP.answer_at("127.83.0.1", "pi", true);
         let mut targets = empty();
         targets.add(&host("pi-1", "127.83.0.1:1", &[]));
-        assert_eq!(targets.with_new_pods(&["pi-1".into()]), []);
-        let found = targets.with_new_pods(&[]);
+        assert_eq!(targets.with_news(&[], &["pi-1".into()]), []);
+        let found = targets.with_news(&[], &[]);
         assert_eq!(found[0].answering(), ["127.83.0.1:19137"]);
         targets.add(&found[0]);
-        assert_eq!(targets.with_new_pods(&[]), []);
+        assert_eq!(targets.with_news(&[], &[]), []);
+    }
+
+    #[test]
+    fn an_ipmi_exporter_is_found_once_and_follows_its_host() {
+        answer(
+            "127.83.0.6:9290",
+            "#\nipmi_up{collector=\"ipmi\"} 1\n".into(),
+        );
+        let mut targets = empty();
+        targets.add(&host("dell", "127.83.0.6:1", &[]));
+        targets.add_all(&targets.with_news(&[], &[])).unwrap();
+        assert_eq!(listed(&targets)[1], "ipmi dell 127.83.0.6:9290");
+        assert_eq!(targets.with_news(&[], &[]), []);
+        let renamed = Host {
+            replaces: Some("dell".into()),
+            ..host("odin", "127.83.0.6:1", &[])
+        };
+        targets.add_all(&[renamed]).unwrap();
+        assert_eq!(listed(&targets)[1..], ["ipmi odin 127.83.0.6:9290"]);
+        targets.remove("odin:9290").unwrap();
+        assert_eq!(listed(&targets).len(), 1);
+        targets.add_all(&targets.with_news(&[], &[])).unwrap();
+        targets.remove("odin").unwrap();
+        assert_eq!(listed(&targets), [""; 0]);
     }
 
     #[test]

@@ -13,18 +13,27 @@ use gjallarhorn_setup::{disk, show};
 
 use super::grafana::DASHBOARDS;
 use super::reload::Services;
-use super::{File, Kind, QUESTION, Reader, Record, record_file, test_alert};
-use crate::alerts::FOLDER;
+use super::{File, Kind, QUESTION, Reader, Record, record_file, retention, test_alert};
+use crate::alerts::{FOLDER, own};
 use crate::flags::SetupOptions;
 
 pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> Result<()> {
     let record_file = record_file(config_file);
     let mut record = Record::load(&record_file)?;
     let mut files = record.undo(&staying(&record, config_file, config)?)?;
+    for file in &mut files {
+        if let (Reader::PrometheusFlags, Some(earlier), Some(now)) =
+            (file.reader, &file.new, &file.old)
+            && let Some(text) = retention::kept(earlier, now)
+        {
+            file.new = Some(text);
+        }
+    }
     files.push(test_alert::leftover()?);
     let rules = [
         "house-",
         "optional-",
+        own::PREFIX,
         "host-health.yaml",
         ".gjallarhorn-alerts",
     ];
