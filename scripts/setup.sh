@@ -41,7 +41,7 @@ needs() {
     pictures) echo 'pngquant pngquant' ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \
-        'rsync rsync' 'borg borgbackup'
+        'rsync rsync' 'borg borgbackup' 'dbus-daemon dbus-daemon'
       ;;
     guest)
       printf '%s\n' 'mmdebstrap mmdebstrap' '/usr/share/keyrings/debian-archive-keyring.gpg debian-archive-keyring' \

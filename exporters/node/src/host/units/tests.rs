@@ -175,6 +175,7 @@ impl Drop for Bus {
 }
 
 #[test]
+#[ignore = "needs dbus-daemon"]
 fn only_lasting_units_that_fail_start_or_restart_have_samples() {
     let bus = Bus::start("");
     let transient = |fake| Fake {
@@ -216,6 +217,7 @@ fn only_lasting_units_that_fail_start_or_restart_have_samples() {
 }
 
 #[test]
+#[ignore = "needs dbus-daemon"]
 fn a_unit_that_vanishes_after_the_list_is_left_out() {
     let bus = Bus::start("");
     let then = |state, fake| Fake { state, ..fake };
@@ -228,6 +230,7 @@ fn a_unit_that_vanishes_after_the_list_is_left_out() {
 }
 
 #[test]
+#[ignore = "needs dbus-daemon"]
 fn without_systemd_or_without_a_bus_the_units_are_absent() {
     let mut bus = Bus::start("");
     assert_eq!(
@@ -244,6 +247,7 @@ fn without_systemd_or_without_a_bus_the_units_are_absent() {
 }
 
 #[test]
+#[ignore = "needs dbus-daemon"]
 fn a_refusal_is_a_fault_on_a_host_and_not_in_a_container() {
     let locked = Bus::start("<deny user='*'/>");
     let strict = Bus::start(&format!("<deny send_destination='{SYSTEMD}'/>"));
@@ -277,6 +281,7 @@ fn a_bus_that_says_nothing_is_given_up() {
 }
 
 #[test]
+#[ignore = "needs dbus-daemon"]
 fn too_many_units_are_not_asked() {
     let bus = Bus::start("");
     let many = Fake {
