@@ -99,13 +99,15 @@ impl Loaded {
             .any(|group| Path::new(&group.file).starts_with(folder))
     }
 
+    /// The folder from which it loads our rules.
+    pub(super) fn folder(&self) -> Option<&Path> {
+        let mut groups = self.groups.iter();
+        Path::new(&groups.find(|group| group.name == WATCHDOG_GROUP)?.file).parent()
+    }
+
     /// Whether it loads just these copies of a person's own files, beside our rules.
     pub(super) fn has_own(&self, files: &[RuleFile]) -> bool {
-        let ours = self
-            .groups
-            .iter()
-            .find(|group| group.name == WATCHDOG_GROUP);
-        let folder = ours.and_then(|group| Path::new(&group.file).parent());
+        let folder = self.folder();
         let paths = self.groups.iter().map(|group| Path::new(&group.file));
         let loaded = paths
             .filter(|path| path.parent() == folder)

@@ -9,7 +9,7 @@ use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_rules::settings::{Case, Scope, Setting, Settings, names_host};
 
-use super::folder::{FOLDER, differences};
+use super::folder::{FOLDER, MARK, differences};
 use super::list::applies_to;
 use super::own::{self, Own};
 use super::prometheus::{Difference, Known, Loaded, Named, api_at};
@@ -45,7 +45,12 @@ pub(crate) async fn remarks(
 
 /// Whether a person's own rules are in force.
 fn of_own(own: &Own, loaded: Option<&Loaded>) -> Vec<Remark> {
-    let (copies, folder) = (Path::new(FOLDER), own.folder.display());
+    if !own.mistakes.is_empty() {
+        return own.mistakes.clone();
+    }
+    let named = loaded.and_then(Loaded::folder);
+    let named = named.filter(|folder| folder.join(MARK).exists());
+    let (copies, folder) = (named.unwrap_or(Path::new(FOLDER)), own.folder.display());
     let (changed, unwanted) = differences(copies, &own.files);
     let is_copied =
         changed.is_empty() && !unwanted.iter().any(|name| name.starts_with(own::PREFIX));
@@ -55,7 +60,7 @@ fn of_own(own: &Own, loaded: Option<&Loaded>) -> Vec<Remark> {
         Some(Verdict::NotInForce.because(format!(
             "Prometheus does not have the rules that are in {folder} now. {APPLY}"
         )))
-    } else if own.files.is_empty() || !own.mistakes.is_empty() {
+    } else if own.files.is_empty() {
         None
     } else if loaded.is_some_and(|loaded| loaded.uses(&own.folder)) {
         Some(Verdict::NotInForce.because(format!(
@@ -66,7 +71,7 @@ fn of_own(own: &Own, loaded: Option<&Loaded>) -> Vec<Remark> {
     } else {
         Some(Verdict::NotChecked.because(format!("whether Prometheus has your rules of {folder}")))
     };
-    own.mistakes.iter().cloned().chain(verdict).collect()
+    Vec::from_iter(verdict)
 }
 
 async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Vec<Remark>> {
