@@ -159,6 +159,27 @@ fn their_alerts_go_where_they_went_on_debian_13() -> Result<()> {
 
 #[test]
 #[ignore = "needs root and `make package`"]
+fn debians_job_without_a_node_exporter_is_removed_and_the_retention_stays() -> Result<()> {
+    let home = &prepared("trixie")?;
+    home.first()
+        .shell("apt-get purge --yes prometheus-node-exporter")?;
+    let before = home.first().shell(FILES)?;
+    home.says(SETUP, 0, &["The setup is complete"])?;
+    let targets = "curl -sf 127.0.0.1:9090/api/v1/targets";
+    home.until(targets, |all| {
+        all.contains("odin") && !all.contains(":9100") && !all.contains("\"down\"")
+    })?;
+    home.says("grep ^ARGS.*retention /etc/default/prometheus", 1, &[])?;
+    home.says(UNDO, 0, &["The setup is undone"])?;
+    ensure!(
+        home.first().shell(FILES)? == before,
+        "not all files are as they were"
+    );
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root and `make package`"]
 fn relabelled_alerts_a_null_receiver_and_debians_job_are_judged_rightly() -> Result<()> {
     let home = &prepared("trixie")?;
     home.first().shell(

@@ -161,7 +161,7 @@ fn port_9090_is_in_use_and_a_dead_host_is_removed() -> Result<()> {
     );
     let scraped = "promtool query instant http://127.0.0.1:19090 'up{instance=\"pi-1\"} == 1'";
     home.until(scraped, |up| {
-        ["node", "prometheus", "alertmanager"]
+        ["gjallarhorn-exporter", "prometheus", "alertmanager"]
             .iter()
             .all(|job| up.contains(job))
     })?;
@@ -199,6 +199,7 @@ fn follow_the_readme(suite: &str) -> Result<Home> {
         "the quiet hours were not shown"
     );
     buttons_and_wall_work(&home)?;
+    home.says("test ! -e /usr/bin/prometheus-node-exporter", 0, &[])?;
     // Its end is part of the test, and is sent before `setup` ends.
     ensure!(
         screen.contains("5/5 it has ended, and"),

@@ -1,4 +1,4 @@
-//! Four fresh hosts that were installed by the README fill a disk. Two of them have node_exporter
+//! Four fresh hosts that were installed by the README fill a disk. One of them has node_exporter
 //! too.
 
 use std::time::Duration;
@@ -25,7 +25,7 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
     let query = |query: &str| format!("promtool query instant http://127.0.0.1:9090 '{query}'");
     home.until(
         &query("count({__name__=~\".*_avail_bytes\",mountpoint=\"/var/data\"})"),
-        |all| all.contains("=> 6 "),
+        |all| all.contains("=> 5 "),
     )?;
     // The test alert of `setup` may arrive before the first Watchdog alert.
     home.until("gjallarhorn-router check", |said| !said.contains("failed"))?;

@@ -13,6 +13,7 @@ mod dmz;
 mod existing;
 mod fresh;
 mod full_disk;
+mod later;
 mod layouts;
 mod names;
 mod refused;

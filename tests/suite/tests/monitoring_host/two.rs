@@ -74,8 +74,7 @@ fn a_pair(suite: &str) -> Result<()> {
             .iter()
             .any(|message| is_second_test(message.first_content()))
     })?;
-    // Each machine scrapes only its own node_exporter.
-    let targets = "promtool query instant http://127.0.0.1:9090 'last_over_time(up{job!=\"node\"}[45s]) == 1' | sed 's/ =>.*//' | sort";
+    let targets = "promtool query instant http://127.0.0.1:9090 'last_over_time(up[45s]) == 1' | sed 's/ =>.*//' | sort";
     println!(
         "{}",
         home.until(targets, |up| up.lines().count() == 9
@@ -107,7 +106,7 @@ fn a_pair(suite: &str) -> Result<()> {
         &["The setup is undone"],
     )?;
     home.says(
-        "ss -Hltun | awk '{ print $5 }' | grep -E ':(909.|9100)$' | grep -v ^127.0.0.1",
+        "ss -Hltun | awk '{ print $5 }' | grep -E ':909.$' | grep -v ^127.0.0.1",
         1,
         &[],
     )
