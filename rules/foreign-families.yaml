@@ -6,6 +6,10 @@ families:
     version: 2.42.0
     # `layer`: on the targets of blackbox_exporter.
     labels: {job: any, instance: any, layer: any}
+  - name: scrape_duration_seconds
+    from: prometheus
+    version: 2.42.0
+    labels: {job: any, instance: any}
   - name: ALERTS_FOR_STATE
     from: prometheus
     version: 2.42.0

@@ -90,14 +90,14 @@ tests:
           - exp_labels: {instance: pi-2, job: node, severity: warning}
             exp_annotations:
               evidence: "fault 2100 2100 HostRebootLoop/warning/node/pi-2\ninterval 60"
-              summary: "pi-2: rebooted 3 times within an hour. Check its power supply, then its log"
+              summary: "pi-2: rebooted 3 times within an hour. Check its power supply and its disk"
               <<: &host_reboot_loop
                 over: "pi-2: repeated reboots alert cleared"
                 action: >-
                   Check the power supply and the cable first. Then read how the last run ended:
                   `sudo journalctl -b -1 -n 50`.
                 description: >-
-                  A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can
+                  A weak power supply, a failing disk, a watchdog or a kernel panic restarts this host. Each time it can
                   damage its disk.
                 condition: 'resets(host_boot_age_seconds[1h]) >= 3'
                 runbook_url: "/runbooks/HostRebootLoop"

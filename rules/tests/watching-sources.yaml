@@ -10,6 +10,9 @@ tests:
         values: 1x3 0x50 1x10
       - series: gjallarhorn_role_expected{job="gjallarhorn-exporter",instance="odin",role="zfs"}
         values: 1x3 stale
+      # Without power, a host is not found in the network after three seconds.
+      - series: scrape_duration_seconds{job="gjallarhorn-exporter",instance="odin"}
+        values: 0.02x3 3.07x48 0.001 0.02x10
       - series: up{job="gjallarhorn-exporter",instance="pi-2"}
         values: 0x39 1x40
       - series: up{job="node",instance="odin"}
@@ -32,6 +35,30 @@ tests:
               condition: 'up{job=~".*gjallarhorn-exporter.*"} == 0'
               runbook_url: /runbooks/ExporterDown
       - {alertname: ExporterDown, eval_time: 14m, exp_alerts: []}
+
+  - name: an exporter that turns Prometheus away is not taken for a host without power
+    interval: 15s
+    input_series:
+      - series: up{job="gjallarhorn-exporter",instance="odin"}
+        values: 1x3 0x50
+      - series: scrape_duration_seconds{job="gjallarhorn-exporter",instance="odin"}
+        values: 0.02x3 0.002x50
+    alert_rule_test:
+      - alertname: ExporterDown
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin}
+            exp_annotations:
+              evidence: "fault 660 660 ExporterDown/warning/gjallarhorn-exporter/odin\ninterval 15"
+              nodes: ""
+              summary: "odin: exporter is not responding, this host is not monitored. Check its service and allow-from"
+              over: "odin: exporter down alert cleared"
+              action: >-
+                Check whether the host is up: `ping odin`. If it is, run there: `systemctl status gjallarhorn-exporter`.
+              description: >-
+                Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.
+              condition: 'up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})'
+              runbook_url: /runbooks/ExporterDown
 
   - name: no exporter at all fires too, which no value of up could show
     interval: 15s

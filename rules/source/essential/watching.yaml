@@ -23,6 +23,9 @@ groups:
       # In a text: sets $hosts to the hosts that went away within two minutes of this one, with this one.
       together: >-
         {{ $hosts := query (printf `group by (host) (label_replace(abs(${down_for}{${of_hosts},instance!=""} - scalar(max(${down_for}{${of_hosts},instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
+      # In a text: each scrape fails at once, as with a closed port or the status 403. A host without power takes seconds.
+      if_turned_away: >-
+        {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
       # In a text: sets $hosts to all with the same mistake in the same file. An exporter before 0.6 names neither.
       same_mistake: >-
         {{ $hosts := query (printf `gjallarhorn_config_mistake_info and on (job, file, mistake) gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance) | sortByLabel "instance" -}}
@@ -98,9 +101,10 @@ groups:
             {{ if gt (len $hosts) 1 -}}
             home: {{ len $hosts }} hosts are not responding (
             {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
-            ). Check power and network
+            ). Check ${if_turned_away} network and allow-from{{ else }}power and network{{ end }}
             {{- else if $labels.instance -}}
-            {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
+            {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored.
+            Check ${if_turned_away} its service and allow-from{{ else }}power and network{{ end }}
             {{- else -}}
             prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
             {{- end }}

@@ -188,7 +188,7 @@ const EVENTS: [Case; 3] = [
     Case {
         trouble: "reboot loop",
         cause: "*file*: the boot time changes three times",
-        line: "🟠 odin: rebooted 3 times within an hour. Check its power supply, then its log",
+        line: "🟠 odin: rebooted 3 times within an hour. Check its power supply and its disk",
     },
 ];
 

@@ -39,7 +39,7 @@ const EXPIRED: Case = Case {
 const HOST_DOWN: Case = Case {
     trouble: "node down",
     cause: "takes a host with the exporter off the network",
-    line: "🟠 odin: exporter is not responding, this host is not monitored. Check power and network",
+    line: "🟠 odin: exporter is not responding, this host is not monitored",
 };
 
 /// What fails below the websites. The websites cannot be reached either, and have no line.
