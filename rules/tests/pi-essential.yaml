@@ -281,17 +281,18 @@ tests:
         exp_samples: [{labels: '{instance="no-firmware"}', value: 1}, {labels: '{instance="no-tree"}', value: 1}]
 
   - name: the text stays when the fan is repaired and the board has cooled down
-    interval: 15s
+    # No sample lies on the left edge of a range, which Prometheus 3 leaves out.
+    interval: 14s
     input_series:
-      - {series: 'rpi_throttle_active{job="gjallarhorn-exporter",instance="odrerir",condition="throttled"}', values: 1x15 0x40}
+      - {series: 'rpi_throttle_active{job="gjallarhorn-exporter",instance="odrerir",condition="throttled"}', values: 1x16 0x40}
       # A 3B+ is at its soft limit by design.
       - {series: 'rpi_throttle_active{job="gjallarhorn-exporter",instance="odrerir",condition="soft_temperature_limit"}', values: 1x56}
       - {series: 'rpi_board_info{job="gjallarhorn-exporter",instance="odrerir",soc="bcm2837"}', values: 1x56}
-      - {series: 'rpi_temperature_celsius{job="gjallarhorn-exporter",instance="odrerir",sensor="soc"}', values: 83x15 62x40}
-      - {series: 'rpi_fan_stalled{job="gjallarhorn-exporter",instance="odrerir",fan="pwmfan"}', values: 1x15 0x40}
+      - {series: 'rpi_temperature_celsius{job="gjallarhorn-exporter",instance="odrerir",sensor="soc"}', values: 83x16 62x40}
+      - {series: 'rpi_fan_stalled{job="gjallarhorn-exporter",instance="odrerir",fan="pwmfan"}', values: 1x16 0x40}
     alert_rule_test:
       - alertname: PiThrottled
         eval_time: 9m
         exp_alerts:
           - exp_labels: *odrerir
-            exp_annotations: {evidence: "fault 540 315 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: CPU throttled, 83 °C. Fan is not spinning", <<: *throttled}
+            exp_annotations: {evidence: "fault 540 300 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: CPU throttled, 83 °C. Fan is not spinning", <<: *throttled}
