@@ -33,7 +33,7 @@ ALERT = "ZfsRedundancyExhausted"
 HOSTS = [f"host-{number}" for number in range(15)]
 # Seconds. A new target of the router collects alerts for 90 s. The last wait lets the warning about the same disk arrive.
 BEFORE, BETWEEN, AFTER = 100, 16, 200
-BUDGET = 30
+BUDGET = 20
 SUPPRESS_NOTIFICATIONS = 1 << 12
 QUERIES = {
     "a scrape sees the pool's new state": ('zfs_pool_state{state="degraded"}', "1"),

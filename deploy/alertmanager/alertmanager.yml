@@ -3,7 +3,7 @@
 route:
   receiver: gjallarhorn
   group_by: [alertname, instance, cluster]
-  group_wait: 10s
+  group_wait: 1s
   group_interval: 1m
   repeat_interval: 4h
   routes:
@@ -33,5 +33,6 @@ receivers:
 
 global:
   smtp_smarthost: localhost:25
+  smtp_hello: localhost # Other servers refuse this greeting. They need a name with a domain.
   smtp_from: alertmanager@localhost
   smtp_require_tls: false

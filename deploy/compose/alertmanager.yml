@@ -2,7 +2,7 @@
 route:
   receiver: gjallarhorn
   group_by: [alertname, instance, cluster]
-  group_wait: 10s
+  group_wait: 1s
   group_interval: 1m
   repeat_interval: 4h
   routes:

@@ -118,7 +118,7 @@ mail_config() {
 # A changed annotation, such as the progress of a resilver, reaches the router when Alertmanager repeats the alert.
 alertmanager_config() { # WAIT INTERVAL REPEAT
   sed -e "s|/etc/alertmanager/gjallarhorn-token|$state/token|; s|127.0.0.1:19193|$here:19193|" \
-    -e "s|group_wait: 10s|group_wait: $1|; s|^  group_interval: 1m|  group_interval: $2|" \
+    -e "s|group_wait: 1s|group_wait: $1|; s|^  group_interval: 1m|  group_interval: $2|" \
     -e "s|^  repeat_interval: 4h|  repeat_interval: $3|" \
     deploy/alertmanager/alertmanager.yml >"$state/alertmanager.yml"
 }

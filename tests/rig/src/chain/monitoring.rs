@@ -99,7 +99,6 @@ fn adapted(shipped: &str, router: &Router) -> Result<String> {
     let changes = [
         ("127.0.0.1:19193", port.as_str()),
         ("/etc/alertmanager/gjallarhorn-token", &token),
-        ("group_wait: 10s", "group_wait: 1s"),
         ("\n  group_interval: 1m", "\n  group_interval: 2s"),
     ];
     let mut text = shipped.to_owned();

@@ -165,7 +165,7 @@ impl Stack {
                 "/etc/alertmanager/gjallarhorn-token",
                 &format!("{at}/token"),
             ),
-            ("group_wait: 10s", "group_wait: 0s"),
+            ("group_wait: 1s", "group_wait: 0s"),
             ("group_interval: 1m", "group_interval: 1s"),
             ("repeat_interval: 1m", "repeat_interval: 1s"),
             ("localhost:25", &format!("127.0.0.1:{}", free_port()?)),
