@@ -25,6 +25,7 @@
 mod avahi;
 mod blocking;
 mod client;
+mod connect;
 mod error;
 mod lookup;
 mod message;
@@ -41,6 +42,7 @@ pub use hyper::header::{HeaderMap, HeaderValue};
 
 pub use crate::blocking::Blocking;
 pub use crate::client::Client;
+pub use crate::connect::connect;
 pub use crate::error::{Delivery, Error, ErrorKind};
 pub use crate::lookup::{addresses, lookup};
 pub use crate::message::{Request, Response};

@@ -7,6 +7,7 @@ use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 use reqwest::{ClientBuilder, redirect, retry};
 use tokio::time::{Instant, timeout, timeout_at};
 
+use crate::connect;
 use crate::error::{Delivery, Error, ErrorKind};
 use crate::lookup::lookup;
 use crate::message::{Peer, Request};
@@ -52,7 +53,7 @@ impl Route {
             .retry(retry::never())
             .no_proxy()
             // Only this timeout proves that nothing was sent, so it must end before the deadline.
-            .connect_timeout(settings.deadline / 5 * 4)
+            .connect_timeout(connect::share(settings.deadline))
             .pool_idle_timeout(IDLE)
             .pool_max_idle_per_host(1);
         let proxy = proxy(&request.peer, settings).await;

@@ -13,6 +13,7 @@ mod stream;
 mod transport;
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
@@ -158,6 +159,12 @@ impl MailServer {
             hello,
             deadline,
         }
+    }
+
+    /// Our name in EHLO, on a connection from this address.
+    #[must_use]
+    pub fn greeting(&self, own: IpAddr) -> String {
+        smtp::own_name(&self.hello, own).to_string()
     }
 
     /// The port, by the kind of encryption if none is configured.

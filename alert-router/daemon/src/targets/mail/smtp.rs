@@ -187,13 +187,10 @@ impl<'a> Session<'a> {
         let addresses = gjallarhorn_client::lookup(&settings.host, settings.port)
             .await
             .map_err(broken)?;
-        let socket = TcpStream::connect(&addresses[..]).await.map_err(broken)?;
-        let hostname = nix::unistd::gethostname().unwrap_or_default();
-        let hello = hello(
-            &settings.hello,
-            &hostname.to_string_lossy(),
-            socket.local_addr().map_err(broken)?.ip(),
-        );
+        let socket = gjallarhorn_client::connect(addresses, settings.timeout)
+            .await
+            .map_err(broken)?;
+        let hello = own_name(&settings.hello, socket.local_addr().map_err(broken)?.ip());
         if settings.encryption == Encryption::Tls {
             return self.encrypted(socket, &hello).await;
         }
@@ -273,6 +270,12 @@ impl<'a> Session<'a> {
     fn failed(&self, error: &Error) -> SmtpError {
         SmtpError::new(self.step, error)
     }
+}
+
+/// [`hello`] with the name of this machine.
+pub(super) fn own_name(configured: &str, address: IpAddr) -> ClientId {
+    let hostname = nix::unistd::gethostname().unwrap_or_default();
+    hello(configured, &hostname.to_string_lossy(), address)
 }
 
 /// Our name in EHLO: the configured one, else the machine's if it has a domain, else our address
