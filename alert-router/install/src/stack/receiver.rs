@@ -1,7 +1,7 @@
 //! Where Alertmanager reaches this router, and the lines that tell it so. `setup` and `check` print
 //! them.
 
-use std::net::{Ipv4Addr, UdpSocket};
+use std::net::{IpAddr, Ipv4Addr, UdpSocket};
 
 use gjallarhorn_daemon::config::Config;
 
@@ -15,7 +15,7 @@ pub(crate) fn route_and_receiver(config: &Config) -> String {
         "route:
   receiver: gjallarhorn
   group_by: [alertname, instance, cluster]
-  group_wait: 10s
+  group_wait: 1s
   group_interval: 1m
   repeat_interval: 4h
   routes: [{{matchers: [alertname=\"Watchdog\"], repeat_interval: 1m}}]
@@ -42,9 +42,9 @@ pub(crate) fn url(config: &Config) -> String {
 
 /// This machine's address in its network: the one from which it would reach the internet. Nothing
 /// is sent.
-fn outgoing_address() -> Option<String> {
+pub(crate) fn outgoing_address() -> Option<IpAddr> {
     let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).ok()?;
     // An address for documentation (RFC 5737).
     socket.connect((Ipv4Addr::new(192, 0, 2, 1), 9)).ok()?;
-    Some(socket.local_addr().ok()?.ip().to_string())
+    Some(socket.local_addr().ok()?.ip())
 }

@@ -7,7 +7,7 @@
 use anyhow::{Context, Result};
 use gjallarhorn_daemon::catalogue::LABEL;
 use gjallarhorn_daemon::terminal::print;
-use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
+use gjallarhorn_setup::yaml::{self, Action, Edit, Renewal, items, quoted, texts};
 use yaml_serde::Value;
 
 use super::cluster::Other;
@@ -17,7 +17,13 @@ use super::{File, Reader, Record, first_files, network, pair_secrets, test_alert
 
 const RECEIVER: &str = "gjallarhorn";
 /// As in `deploy/alertmanager/alertmanager.yml`.
-const GROUPING: &str = "group_by: [alertname, instance, cluster]\ngroup_wait: 10s\ngroup_interval: 1m\nrepeat_interval: 4h";
+const GROUPING: &str = "group_by: [alertname, instance, cluster]\ngroup_wait: 1s\ngroup_interval: 1m\nrepeat_interval: 4h";
+/// Up to 0.6.0, routes got the longer wait.
+const WAIT: Renewal<'_> = Renewal {
+    key: "group_wait",
+    old: "10s",
+    new: "1s",
+};
 /// The alerts that the router cannot be relied on to deliver.
 const ABOUT_ROUTER: &str = "matchers: ['alertname=~\"RouterDown|AlertmanagerNotSending\"']";
 /// The one that Alertmanager sends by itself.
@@ -180,6 +186,20 @@ impl<'a> Configuration<'a> {
         )
     }
 
+    /// Shortens the `group_wait` of an earlier release. Returns whether there was one.
+    pub(super) fn shorten_wait(&mut self, record: &Record) -> bool {
+        let before = self.file.new.clone();
+        record.renew(&mut self.file, &WAIT);
+        self.file.new != before
+    }
+
+    /// Whether the receiver of RouterDown is as a run has written it, and out of date.
+    pub(super) fn has_old_receiver(&self, direct: &Direct, record: &Record) -> Result<bool> {
+        let new = direct.receiver().as_deref().map(yaml::tree).transpose()?;
+        let old = self.receiver(router_down::RECEIVER);
+        Ok(old.is_some_and(|old| record.has_added(old) && Some(old) != new.as_ref()))
+    }
+
     /// Whether an alert about the router goes to a receiver that does not need the router.
     pub(super) fn reports_router(&self) -> bool {
         yaml::tree(self.file.text()).is_ok_and(|tree| reports_router(&tree["route"]))
@@ -192,8 +212,9 @@ impl<'a> Configuration<'a> {
         let route = format!("{ROUTER_DOWN}\nreceiver: {name}\n{GROUPING}");
         // The route of 0.4.0 sent the alert to the router too.
         let old_route = format!(
-            "{ROUTER_DOWN}\nreceiver: {RECEIVER}\n{GROUPING}\nroutes:\n  \
-             - {{receiver: {name}, continue: true}}\n  - {{receiver: {RECEIVER}}}"
+            "{ROUTER_DOWN}\nreceiver: {RECEIVER}\n{}\nroutes:\n  \
+             - {{receiver: {name}, continue: true}}\n  - {{receiver: {RECEIVER}}}",
+            GROUPING.replace(WAIT.new, WAIT.old)
         );
         let why = "the router cannot report that it is down";
         let change = |action, list: &str, item: &str| Edit::new(action, list, item, why);
@@ -211,16 +232,13 @@ impl<'a> Configuration<'a> {
                 self.file.edit(add_route())?;
             }
             // One that a person has edited stays.
-            (Some(old), new)
-                if record.has_added(&old)
-                    && new.as_deref().map(yaml::tree).transpose()? != Some(old.clone()) =>
-            {
+            (Some(old), new) if self.has_old_receiver(direct, record)? => {
                 let old = yaml_serde::to_string(&old)?;
                 self.file
                     .edit(change(Action::Remove, "receivers", old.trim_end()))?;
                 self.file.edit(match new {
                     Some(new) => add(&new),
-                    None => change(Action::Remove, "route.routes", &route),
+                    None => change(Action::Remove, "route.routes", &route).known_by("matchers"),
                 })?;
             }
             _ => {}

@@ -6,8 +6,8 @@ use std::path::Path;
 use anyhow::Result;
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_daemon::names::{is_ip, port_of, without_port};
-use gjallarhorn_setup::disk;
 
+use super::alertmanager::Configuration;
 use super::daemon::Daemon;
 use super::hosts::{self, Host};
 use super::program::{ALERTMANAGER, PROMETHEUS};
@@ -157,8 +157,18 @@ pub(crate) fn outdated(config_file: &Path, config: &Config) -> Result<Vec<String
     if alertmanager.unit.pid.is_none() {
         return Ok(sentences);
     }
-    let text = disk::read(&alertmanager.file)?.unwrap_or_default();
-    let copies = Direct::of(config, None, &alertmanager)?.files(&text, &alertmanager)?;
+    let mut routing = Configuration::read(&alertmanager)?;
+    if routing.shorten_wait(&record) {
+        sentences.push("Alertmanager holds each new alert for 10 s, and 1 s is enough".to_owned());
+    }
+    let direct = Direct::of(config, None, &alertmanager)?;
+    if routing.has_old_receiver(&direct, &record)? {
+        sentences.push(
+            "Alertmanager's receiver `without-router` is out of date, so it may not be able to tell you when the router is down"
+                .to_owned(),
+        );
+    }
+    let copies = direct.files(routing.file.text(), &alertmanager)?;
     if copies.iter().any(File::is_needed) {
         sentences.push(
             "Alertmanager has an old webhook or password, so it cannot tell you when the router is down".to_owned(),

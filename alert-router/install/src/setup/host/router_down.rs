@@ -3,10 +3,13 @@
 //! Alertmanager 0.25 reads no URL of Discord from a file. It does read that of Slack, and Discord
 //! accepts Slack's format at another path of the same webhook.
 
+use std::collections::BTreeSet;
+use std::net::{IpAddr, Ipv4Addr};
 use std::path::Path;
 
 use anyhow::Result;
 use gjallarhorn_daemon::config::{self, Config};
+use gjallarhorn_daemon::names::is_this_machine;
 use gjallarhorn_daemon::targets::discord::webhook_url::WebhookUrl;
 use gjallarhorn_daemon::targets::mail::{Mail, Tls};
 use gjallarhorn_daemon::targets::setup::Setup;
@@ -16,6 +19,7 @@ use gjallarhorn_setup::yaml::quoted;
 
 use super::daemon::Daemon;
 use super::{File, Reader};
+use crate::stack::receiver::outgoing_address;
 
 /// Not `gjallarhorn…`, by which the router and `check` know the receivers that lead to the router.
 pub(super) const RECEIVER: &str = "without-router";
@@ -26,7 +30,7 @@ const PASSWORD_FILE: &str = "gjallarhorn-mail-password";
 const LINE: &str = r#"{{ if eq .Status "firing" }}🔴 {{ (index .Alerts 0).Annotations.summary }}{{ else }}⚪ {{ (index .Alerts 0).Annotations.over }}{{ end }}"#;
 /// Of a message without text, Discord shows only this name on a lock screen. It has no host,
 /// because Discord refuses names with certain words.
-const SENDER: &str = r#"{{ if eq .Status "firing" }}🔴 Alert router does not answer, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}"#;
+const SENDER: &str = r#"{{ if eq .Status "firing" }}🔴 Alert router does not deliver, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}"#;
 /// Those of the router's own messages. Discord's schema allows no name of a colour, such as
 /// Alertmanager's `danger`.
 const COLOR: &str = r#"{{ if eq .Status "firing" }}#d32f2f{{ else }}#757575{{ end }}"#;
@@ -76,9 +80,9 @@ impl Direct {
             direct.copies.push((URL_FILE, url));
         }
         if let Some(mail) = &config.mail
-            && let Some(lines) = mail_lines(mail, &targets, &path(PASSWORD_FILE))
+            && let Some(mails) = email_configs(mail, &targets, &path(PASSWORD_FILE))
         {
-            direct.integrations += &format!("\nemail_configs:\n  - {}", lines.join("\n    "));
+            direct.integrations += &mails;
             if let Some(password) = mail.server.password_file.as_ref().and_then(read) {
                 direct.copies.push((PASSWORD_FILE, password));
             }
@@ -138,11 +142,12 @@ fn webhook(
     Some(url.ok()?.for_slack_format())
 }
 
-/// The keys of an item of `email_configs`.
-fn mail_lines(mail: &Mail, targets: &[String], password_file: &str) -> Option<Vec<String>> {
+/// The key `email_configs`. Each recipient gets a mail of its own, as from the router, because
+/// Alertmanager gives a mail up if the server refuses one of its recipients.
+fn email_configs(mail: &Mail, targets: &[String], password_file: &str) -> Option<String> {
     let server = &mail.server;
     let recipients = targets.iter().filter_map(|name| mail.to.get(name));
-    let recipients: Vec<&str> = recipients.map(String::as_str).collect();
+    let recipients: BTreeSet<&str> = recipients.map(String::as_str).collect();
     // Alertmanager begins with TLS on port 465, and on no other.
     if recipients.is_empty() || (server.tls == Tls::Tls) != (server.port() == 465) {
         return None;
@@ -154,8 +159,9 @@ fn mail_lines(mail: &Mail, targets: &[String], password_file: &str) -> Option<Ve
         format!("{host}:{}", server.port())
     };
     let mut lines = vec![
-        format!("to: {}", quoted(&recipients.join(", "))),
-        format!("from: {}", quoted(&mail.from)),
+        format!("from: {}", quoted(sender(&mail.from))),
+        // Without it, Alertmanager greets with `localhost`, which many servers refuse.
+        format!("hello: {}", quoted(&server.greeting(own_address(host)))),
         format!("smarthost: {}", quoted(&address)),
         format!("require_tls: {}", server.tls == Tls::Starttls),
         "send_resolved: true".to_owned(),
@@ -171,5 +177,60 @@ fn mail_lines(mail: &Mail, targets: &[String], password_file: &str) -> Option<Ve
         let root = quoted(&root.display().to_string());
         lines.push(format!("tls_config: {{ca_file: {root}}}"));
     }
-    Some(lines)
+    let lines = lines.join("\n    ");
+    let item = |to| format!("\n  - to: {}\n    {lines}", quoted(to));
+    let items: String = recipients.into_iter().map(item).collect();
+    Some(format!("\nemail_configs:{items}"))
+}
+
+/// The sender, without a name that is more than plain words. Alertmanager would encode the address
+/// together with an umlaut, and the header would then have none.
+fn sender(from: &str) -> &str {
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || " -_".contains(letter);
+    match from.rsplit_once('<') {
+        Some((name, address)) if !name.chars().all(is_plain) => {
+            address.trim_end_matches([' ', '>'])
+        }
+        _ => from,
+    }
+}
+
+/// The address from which this machine reaches a mail server.
+fn own_address(server: &str) -> IpAddr {
+    let outgoing = (!is_this_machine(server)).then(outgoing_address).flatten();
+    outgoing.unwrap_or(Ipv4Addr::LOCALHOST.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use gjallarhorn_service::config::parse;
+    use gjallarhorn_setup::yaml::{items, tree};
+
+    use super::*;
+
+    /// `to`, `from` and `hello` of each mail.
+    fn mails(server: &str, from: &str) -> Vec<[String; 3]> {
+        let text = format!("{{server: {server}, from: '{from}', to: {{a: a@x.org, b: b@x.org}}}}");
+        let targets = ["a", "b", "a"].map(str::to_owned);
+        let written = email_configs(&parse("mail", &text).unwrap(), &targets, "").unwrap();
+        let written = tree(&written).unwrap();
+        let mails = items(&written["email_configs"]).iter();
+        let keys = ["to", "from", "hello"];
+        Vec::from_iter(mails.map(|mail| keys.map(|key| mail[key].as_str().unwrap().to_owned())))
+    }
+
+    #[test]
+    fn each_recipient_gets_a_mail_with_the_greeting_and_the_sender_of_the_router() {
+        assert_eq!(
+            mails("{host: localhost, hello: pi.x.org}", "Home <pi@x.org>"),
+            [
+                ["a@x.org", "Home <pi@x.org>", "pi.x.org"],
+                ["b@x.org", "Home <pi@x.org>", "pi.x.org"]
+            ]
+        );
+        let [_, from, hello] = &mails("{host: localhost}", "Küche <pi@x.org>")[0];
+        assert_eq!(from, "pi@x.org");
+        // The name of this machine if it has a domain, or else its address.
+        assert!(hello.contains('.'), "{hello}");
+    }
 }
