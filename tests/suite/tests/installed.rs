@@ -215,6 +215,7 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         ("URL, token or address", webhook_url),
         ("reactions on? [y/N]", "y"),
         ("weekly report? [Y/n]", ""),
+        ("URL for these requests", ""),
         ("with apt? [Y/n]", ""),
         ("services? [Y/n]", ""),
         ("ring? [Y/n]", ""),

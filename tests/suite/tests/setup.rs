@@ -143,6 +143,8 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     terminal.answer("URL of Alertmanager, such as http://odin:9093 [none]: ", "")?;
     terminal.answer("your phone reaches this router", "http://pi.lan:19193")?;
     terminal.answer("URL for these requests", "")?;
+    let times = "set the period to 1 min and the grace time to 10 min";
+    assert!(terminal.screen().contains(times), "{}", terminal.screen());
     terminal.answer("Turn reactions on? [y/N]: ", "y")?;
     terminal.answer("weekly report? [Y/n]: ", "")?;
     terminal.answer("Change them? [Y/n]: ", "")?;
@@ -480,7 +482,7 @@ fn the_service_is_restarted_and_a_real_alertmanager_takes_what_is_printed() -> R
     let token = etc.write("token", token)?;
     let config = format!("route:{config}\n").replace("/etc/alertmanager/gjallarhorn-token", &token);
     let alertmanager =
-        Alertmanager::configured(&config.replace("group_wait: 10s", "group_wait: 0s"))?;
+        Alertmanager::configured(&config.replace("group_wait: 1s", "group_wait: 0s"))?;
     let alert = r#"[{"labels": {"alertname": "Tank", "severity": "critical"}, "annotations": {"summary": "odin: gone"}}]"#;
     let alerts = format!("http://127.0.0.1:{}/api/v2/alerts", alertmanager.port);
     assert_eq!(http::post(&alerts, &[], alert.as_bytes())?.status, 200);

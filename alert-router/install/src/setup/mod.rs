@@ -70,9 +70,9 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         }
         (true, false) if is_set_up(&path) => host::undo(&path, &old, flags),
         (true, false) => undo(&path, &old, flags),
-        (false, true) => host::set_up(&path, &old, options, flags),
+        (false, true) => host::set_up(&path, &old, options, flags).map(drop),
         (false, false) if is_set_up(&path) => mend(&path, &old, options, flags),
-        (false, false) => set_up(&path, &old, options, flags),
+        (false, false) => set_up(&path, &old, options, flags, false),
     };
     exit_code(done)
 }
@@ -99,14 +99,22 @@ fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> R
     if let Err(error) = &mended {
         print(&format!("warning: {error:#}\n"));
     }
-    set_up(path, &files::config(path)?, options, flags)?;
+    let has_rung = matches!(mended, Ok(true));
+    set_up(path, &files::config(path)?, options, flags, has_rung)?;
     if mended.is_err() || flags.dry_run {
         return Ok(());
     }
     host::follow_targets(path, &files::config(path)?, flags)
 }
 
-fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
+/// `has_rung`: this run has already sent a test alert to the targets of `old`.
+fn set_up(
+    path: &Path,
+    old: &Config,
+    options: &Options,
+    flags: &SetupOptions,
+    has_rung: bool,
+) -> Result<()> {
     let mut new = old.clone();
     let mut setup = Setup::new(path, !flags.yes);
     questions::ask_all(&mut new, &mut setup, options, flags)?;
@@ -119,7 +127,9 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
     }
     files::left_to_person(path, &edited)?;
     if !flags.dry_run {
-        ring(path, flags)?;
+        if !has_rung || !changes.is_empty() {
+            ring(path, flags)?;
+        }
         if new.is_reachable() && new.needs_login() {
             print(LOGIN);
         }

@@ -6,6 +6,7 @@ use gjallarhorn_daemon::targets::setup::{Given, Setup};
 use gjallarhorn_daemon::terminal::{ask_yes, print};
 use gjallarhorn_daemon::watch::heartbeat;
 use gjallarhorn_service::runtime;
+use gjallarhorn_text::duration::exact;
 
 use super::{partner, servers};
 use crate::flags::{Options, SetupOptions};
@@ -25,10 +26,8 @@ const OPEN: &str = "\
 The buttons on your phone, a display on the wall and an Alertmanager elsewhere need to reach the router.
 May it be reached from another machine?";
 
-const HEARTBEAT: &str = "\
-A service outside your house, such as healthchecks.io, can tell you when this router is down: the router requests a URL
-there every minute, and the service alerts you when that stops.
-URL for these requests";
+/// How many seconds the service should wait beyond the period: enough for a reboot.
+const GRACE: u64 = 10 * 60;
 
 /// Asks everything, and checks each answer live.
 ///
@@ -72,7 +71,16 @@ pub(super) fn ask_heartbeat(
         flags.heartbeat_url_file.as_deref(),
         config.heartbeat.is_some(),
     );
-    setup.secret(flag, HEARTBEAT, is_set, |setup, url| {
+    let usual = Heartbeat::new(setup.new_file("heartbeat-url"));
+    let period = config.heartbeat.as_ref().unwrap_or(&usual).every.get();
+    let question = format!(
+        "A service outside your house, such as healthchecks.io, can tell you when this machine, its power or the internet fails: the\n\
+         router requests a URL there, and the service alerts you when that stops. There, set the period to {} and the grace time to {}.\n\
+         URL for these requests",
+        exact(period.as_secs()),
+        exact(GRACE)
+    );
+    setup.secret(flag, &question, is_set, |setup, url| {
         set_heartbeat(config, setup, url)
     })
 }

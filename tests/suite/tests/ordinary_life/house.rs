@@ -6,7 +6,7 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_rig::debian::{self, Debian, NETWORK, TIMEOUT};
 use gjallarhorn_rig::home_network::dnsmasq;
 use gjallarhorn_rig::namespaces::Namespaces;
@@ -132,10 +132,17 @@ impl House {
         self.give_packages(packages)?;
         self.monitor()
             .shell(&format!("echo {content} | base64 -d >{name}"))?;
+        let mut said = String::new();
         for command in restore {
             let command = command.replace("gjallarhorn-DATE.tar.gz", name);
-            types(self.monitor(), &command, &[])?;
+            said = types(self.monitor(), &command, &[])?;
         }
+        let names_all =
+            |line: &str| line.starts_with("Prometheus scrapes") && line.contains("odin");
+        ensure!(
+            said.lines().any(names_all) && !said.contains("Three test messages"),
+            "{said}"
+        );
         // Prometheus scrapes each host within this time.
         pause(30)?;
         Ok([before, self.status()?])

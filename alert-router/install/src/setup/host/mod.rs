@@ -105,13 +105,14 @@ fn named_hosts(flags: &SetupOptions) -> Result<Vec<Host>> {
     Ok(hosts)
 }
 
-/// Sets it up, or changes its hosts. Without hosts, it only adds what is missing.
+/// Sets it up, or changes its hosts. Without hosts, it only adds what is missing. Returns whether
+/// a test alert has arrived.
 pub(super) fn set_up(
     config_file: &Path,
     old: &Config,
     options: &Options,
     flags: &SetupOptions,
-) -> Result<()> {
+) -> Result<bool> {
     let has_service = config_file == DEFAULT_FILE && Unit::find(&[service::UNIT]).is_some();
     ensure!(
         has_service || flags.dry_run,
@@ -171,7 +172,7 @@ pub(super) fn set_up(
     // Without hosts, the questions for targets follow, and restart a router that is out of date.
     if files.is_empty() && record.is_loaded && !flags.names_hosts() {
         warn_of_services(&new);
-        return Ok(());
+        return Ok(false);
     }
     let is_applied = run.apply(&files, &mut record);
     if !installed.is_empty() && !matches!(is_applied, Ok(true)) {
@@ -183,7 +184,7 @@ pub(super) fn set_up(
     if is_applied? {
         run.prove(&files, &mut record)
     } else {
-        Ok(())
+        Ok(false)
     }
 }
 

@@ -19,7 +19,8 @@ use crate::stack::system::{hostname, until};
 /// How many seconds the first scrape may take: the longest interval, and some more.
 const FIRST_SCRAPE: u64 = 140;
 
-/// Waits until Prometheus has scraped the hosts that have answered us.
+/// Waits until Prometheus has scraped the hosts that have answered us, and names them with the
+/// other hosts that are not down.
 ///
 /// # Errors
 /// It cannot.
@@ -59,14 +60,15 @@ pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
         bail!("Prometheus does not scrape {}: {why}", host.name);
     }
     if !hosts.is_empty() {
-        print(&format!(
-            "\nPrometheus scrapes {}.\n",
-            hosts
-                .iter()
-                .map(|host| host.name.as_str())
-                .collect::<Vec<_>>()
-                .join(", ")
-        ));
+        let listed = Targets::read(prometheus)?;
+        let mut names = Vec::from_iter(hosts.iter().map(|host| host.name.as_str()));
+        for (name, address) in listed.hosts() {
+            let is_down = matches!(problem_at(&targets, address), Some((true, _)));
+            if !is_down && !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        print(&format!("\nPrometheus scrapes {}.\n", names.join(", ")));
     }
     Ok(())
 }
@@ -104,7 +106,7 @@ pub(super) fn quiet_hours(config: &Config) -> String {
         "
 Warnings wait from {} to {} in the time zone {}, where it is {} now. If your clock differs:
     sudo timedatectl set-timezone Europe/Berlin && sudo systemctl restart gjallarhorn-router
-Other hours, or `off`: `timing.quiet_hours` in router.yaml.
+For other hours, or `off`, write a line such as `quiet_hours: 23:00-06:00` into the section `timing` of router.yaml.
 ",
         clock(hours.from),
         clock(hours.until),

@@ -1,5 +1,6 @@
 //! The router's part: a target, an address that phones reach, and the two servers.
 
+use std::io::{IsTerminal as _, stdin};
 use std::path::Path;
 
 use anyhow::{Context, Result};
@@ -20,7 +21,8 @@ use crate::setup::{files, first_target, offers, partner, questions};
 /// two minutes.
 const WATCHDOG_AFTER: u64 = 5 * 60;
 
-/// The new configuration, and its new secrets. Asks only if there is no target at all.
+/// The new configuration, and its new secrets. Asks for a target if there is none at all, and in
+/// the first run for a heartbeat.
 pub(super) fn ask(
     path: &Path,
     old: &Config,
@@ -35,7 +37,11 @@ pub(super) fn ask(
         first_target::ask_until_set(&mut new, &mut setup)?;
         offers::ask(path, &mut new)?;
     }
+    // Answers from a pipe were written without this question.
+    setup.asks =
+        record.files.is_empty() && old.heartbeat.is_none() && !flags.yes && stdin().is_terminal();
     questions::ask_heartbeat(&mut new, &mut setup, flags)?;
+    setup.asks = false;
     partner::set(&mut new, &mut setup, flags)?;
     questions::listen(&mut new, &setup, options, flags)?;
     // The buttons of a message and the wall are used from other machines. With an `external_url`,

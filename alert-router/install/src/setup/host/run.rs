@@ -176,6 +176,7 @@ impl Run<'_> {
         files.extend(routing.send_to(&self.new.local_address(), token.reveal())?);
         let direct = Direct::of(self.new, Some(setup), self.alertmanager)?;
         files.extend(routing.report_router(&direct, record)?);
+        routing.shorten_wait(record);
         if self.is_first && other.is_none() && !routing.reports_router() {
             print(UNREPORTED);
         }
@@ -281,7 +282,8 @@ impl Run<'_> {
     }
 
     /// Sends the test alert, unless only the hosts have changed, and says what is left to do.
-    pub(super) fn prove(self, files: &[File], record: &mut Record) -> Result<()> {
+    /// Returns whether it was sent.
+    pub(super) fn prove(self, files: &[File], record: &mut Record) -> Result<bool> {
         let stays = "The configuration stays. Run the same command to try again, or take it back: sudo gjallarhorn-router setup --undo";
         let is_tested = !record.is_proven || files.is_empty();
         if is_tested {
@@ -310,7 +312,7 @@ impl Run<'_> {
             print(REMOVED);
         }
         if !is_tested {
-            return Ok(());
+            return Ok(false);
         }
         // Until the standby is set up, it cannot be scraped.
         let standby =
@@ -334,7 +336,7 @@ impl Run<'_> {
         });
         print(&report::quiet_hours(self.new));
         print(&report::next_steps(self.new));
-        Ok(())
+        Ok(true)
     }
 }
 

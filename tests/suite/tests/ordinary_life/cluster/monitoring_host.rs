@@ -38,6 +38,7 @@ impl MonitoringHost {
             ("URL, token or address", url.as_str()),
             ("reactions on? [y/N]", ""),
             ("weekly report? [Y/n]", ""),
+            ("URL for these requests", ""),
             ("with apt? [Y/n]", ""),
             ("services? [Y/n]", ""),
             ("ring? [Y/n]", ""),
