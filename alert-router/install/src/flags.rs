@@ -1,11 +1,12 @@
 //! The flags of all commands, and those of `alerts`, `check` and `setup`. The comments are their
 //! help.
 
-use std::path::PathBuf;
+use std::path::{self, Path, PathBuf};
 
+use clap::builder::{PathBufValueParser, TypedValueParser as _};
 use clap::{Args, Subcommand};
 use gjallarhorn_daemon::config::TargetFlags;
-use gjallarhorn_daemon::config::source::{Overrides, Source};
+use gjallarhorn_daemon::config::source::{DEFAULT_FILE, Overrides, Source};
 use gjallarhorn_service::log;
 
 /// Flags that every verb takes.
@@ -13,6 +14,7 @@ use gjallarhorn_service::log;
 pub struct Options {
     /// Configuration file [default: /etc/gjallarhorn/router.yaml, if it exists]
     #[arg(long, value_name = "FILE", global = true)]
+    #[arg(value_parser = PathBufValueParser::new().map(|typed| spelt_as(typed, DEFAULT_FILE.as_ref())))]
     pub config: Option<PathBuf>,
     /// `HOST:PORT` to listen on, instead of the file's `listen`; may be repeated
     #[arg(long = "web.listen-address", value_name = "ADDRESS", global = true)]
@@ -55,6 +57,14 @@ impl Options {
             allow_unauthenticated: self.allow_unauthenticated,
         }
     }
+}
+
+/// `usual` if the typed path leads there, because commands know the service's file by its path.
+fn spelt_as(typed: PathBuf, usual: &Path) -> PathBuf {
+    let folder = |file: &Path| path::absolute(file).ok()?.parent()?.canonicalize().ok();
+    let is_usual = typed.file_name() == usual.file_name()
+        && folder(&typed).is_some_and(|typed| Some(typed) == folder(usual));
+    if is_usual { usual.to_owned() } else { typed }
 }
 
 /// Flags of `alerts`.
@@ -154,4 +164,20 @@ pub struct SetupOptions {
     /// Remove what `setup` has written; what you changed yourself stays
     #[arg(long)]
     pub undo: bool,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_file_of_the_service_is_known_by_any_path() {
+        let usual = path::absolute("router.yaml").unwrap();
+        for typed in ["router.yaml", "./router.yaml", "src/../router.yaml"] {
+            assert_eq!(spelt_as(typed.into(), &usual), usual);
+        }
+        for other in ["other.yaml", "src/router.yaml", "gone/router.yaml"] {
+            assert_eq!(spelt_as(other.into(), &usual), Path::new(other));
+        }
+    }
 }

@@ -106,6 +106,24 @@ fn check_says_what_does_not_answer_without_its_secret() {
 }
 
 #[test]
+fn check_names_an_address_that_this_machine_lacks() {
+    let (_folder, path) = config("listen: [\"192.0.2.1:19193\"]");
+    let check = ["check", "--allow-unauthenticated", "--config", &path];
+    let checked = router(&check).output().expect("runs");
+    let said = words(&checked);
+    assert_eq!(checked.status.code(), Some(2), "{said}");
+    assert!(
+        said.contains("`listen` cannot be 192.0.2.1:19193")
+            && said.contains("does not have this address")
+            && !said.contains("is good"),
+        "{said}"
+    );
+    // The file may be meant for another machine.
+    let offline = router(&check).arg("--offline").output().expect("runs");
+    assert_eq!(offline.status.code(), Some(0), "{}", words(&offline));
+}
+
+#[test]
 fn a_missing_secret_is_named_by_its_file() {
     let (_folder, path) = config("discord:\n  phone: {webhook_url_file: /nowhere/at/all}");
     let checked = router(&["check", "--config", &path])

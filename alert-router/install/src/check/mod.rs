@@ -34,13 +34,15 @@ mod tests;
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Result, anyhow};
+use anyhow::{Context as _, Result, anyhow};
 use gjallarhorn_client::Proxies;
 use gjallarhorn_daemon::api::{command_limits, plain_page};
 use gjallarhorn_daemon::config::source::DEFAULT_FILE;
 use gjallarhorn_daemon::config::{Config, last_good};
+use gjallarhorn_daemon::names::port_of;
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_daemon::watch::heartbeat;
+use gjallarhorn_service::http::Listeners;
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::environment;
 use nix::sys::statfs::{FsType, statfs};
@@ -68,6 +70,12 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     };
     if let Some(mistake) = last_good::lost_targets(&source, &config) {
         complain(anyhow!(mistake).as_ref());
+        return WRONG.into();
+    }
+    if !flags.offline
+        && let Err(error) = try_listen(&config, running::last_config(options).as_ref())
+    {
+        complain(error.as_ref());
         return WRONG.into();
     }
     print(&match source.file() {
@@ -108,6 +116,18 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     } else {
         FAILED.into()
     }
+}
+
+/// Tries the addresses of `listen`, for which the router would refuse the file. It may hold the
+/// ports of its `last` good file itself, and any port if that is unknown.
+fn try_listen(config: &Config, last: Option<&Config>) -> Result<()> {
+    for address in &config.listen {
+        let (host, port) = address.rsplit_once(':').unwrap_or_default();
+        let is_own = last.is_none_or(|last| last.listen.iter().any(|own| port_of(own) == port));
+        let probe = format!("{host}:{}", if is_own { "0" } else { port });
+        Listeners::bind(&[probe]).with_context(|| format!("`listen` cannot be {address}"))?;
+    }
+    Ok(())
 }
 
 /// One line for each thing looked at.

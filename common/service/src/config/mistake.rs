@@ -134,7 +134,15 @@ impl de::Error for Mistake {
     }
 
     fn unknown_field(name: &str, known: &'static [&'static str]) -> Mistake {
-        Mistake::unknown("key", name, known)
+        let mut mistake = Mistake::unknown("key", name, known);
+        // The manual names a key by its path.
+        if let Some((section, key)) = name.split_once('.')
+            && known.contains(&section)
+        {
+            let key = key.split('.').next().unwrap_or(key);
+            mistake.advice = format!("; write `{key}:` on an indented line below `{section}:`");
+        }
+        mistake
     }
 
     fn unknown_variant(name: &str, known: &'static [&'static str]) -> Mistake {
