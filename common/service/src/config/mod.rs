@@ -112,13 +112,11 @@ pub fn parse<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, ConfigErr
         message,
     };
 
-    let mut root = tree::read(text).map_err(|error| {
+    let mut root = tree::read(text).map_err(|unread| {
         // The library's words rarely name the cause, and may repeat a secret from the file.
-        let (line, column) = tree::place(text, &error);
-        wrong(
-            line,
-            format!("YAML cannot be read at column {column}. {HINT}"),
-        )
+        let (line, column) = tree::place(text, &unread.error);
+        let not_yaml = || format!("YAML cannot be read at column {column}. {HINT}");
+        wrong(line, unread.excess.unwrap_or_else(not_yaml))
     })?;
 
     reader::read(&root).map_err(|mistake| {

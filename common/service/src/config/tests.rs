@@ -111,6 +111,10 @@ fn every_mistake_has_its_message() {
             "c.yaml:4: unknown key `nome` in `zfs.pools[1]`; did you mean `name`? (known here: `name`)",
         ),
         (
+            "zfs.interval: 5s\n",
+            "c.yaml:1: unknown key `zfs.interval`; write `interval:` on an indented line below `zfs:`",
+        ),
+        (
             "zzz: 1\n",
             "c.yaml:1: unknown key `zzz` (known here: `listen`, `zfs`, `level`)",
         ),
@@ -340,4 +344,30 @@ proptest::proptest! {
         let config: Config = parse("c.yaml", &format!("{start}zfs:{end}  {key}: {quote}{time}{quote}{end}")).unwrap();
         assert_eq!(config.zfs.stale_after.get().as_secs(), 5400);
     }
+}
+
+#[test]
+fn a_file_that_is_nested_too_deeply_or_multiplied_by_aliases_is_refused() {
+    let refusal = |text: String| parse::<Config>("f", &text).unwrap_err().to_string();
+
+    for opening in ["[", "{a: ", "[\"]\", "] {
+        assert_eq!(
+            refusal(format!("level: info\nlisten: {}", opening.repeat(200_000))),
+            "f:2: lists and maps are nested 128 deep"
+        );
+    }
+
+    let long = "x".repeat(400_000);
+    assert_eq!(
+        refusal(format!("listen: [&a {long}{}]", ",*a".repeat(50_000))),
+        "f:1: aliases make the file larger than 4 MiB"
+    );
+}
+
+#[test]
+fn many_brackets_and_an_alias_are_no_mistake() {
+    let pools = "{name: '[['},".repeat(3_000);
+    let text = format!("listen: [&a x, *a]\nzfs: {{pools: [{pools}]}}");
+    let config: Config = parse("f", &text).unwrap();
+    assert_eq!((config.listen.len(), config.zfs.pools.len()), (2, 3_000));
 }

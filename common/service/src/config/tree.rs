@@ -12,6 +12,20 @@ use yaml_serde::Error;
 
 /// The most keys and values. Aliases can make many of a short text.
 const MOST_NODES: usize = 200_000;
+/// The most bytes of them. The library limits only the number of aliases, not what they repeat.
+const MOST_BYTES: usize = 4 << 20;
+/// The deepest nesting, which is that of the library.
+const DEEPEST: usize = 128;
+/// The first beginning of a file that is read by itself has so many brackets.
+const FIRST_BRACKETS: usize = 1024;
+
+/// Why a text gives no tree.
+#[derive(Debug)]
+pub(super) struct Unread {
+    pub(super) error: Error,
+    /// The limit that it exceeds, as a sentence; `None` if it is no YAML.
+    pub(super) excess: Option<String>,
+}
 
 /// A key or a value.
 #[derive(Debug)]
@@ -69,14 +83,44 @@ impl Node {
     }
 }
 
-pub(super) fn read(text: &str) -> Result<Node, Error> {
-    let mut root = Shape(&Cell::new(0)).deserialize(yaml_serde::Deserializer::from_str(text))?;
+pub(super) fn read(text: &str) -> Result<Node, Unread> {
+    // The library checks the depth only after it has scanned all of a text, in a time that grows
+    // with the square of the depth. So it first gets beginnings with ever more brackets.
+    for (count, (at, _)) in text.match_indices(['[', '{']).enumerate() {
+        if count >= FIRST_BRACKETS
+            && count.is_power_of_two()
+            && let Err(unread) = shape(text.split_at(at).0)
+            && unread.excess.is_some()
+        {
+            return Err(unread);
+        }
+    }
+
+    let mut root = shape(text)?;
     Texts {
         node: &mut root,
         fail_at: None,
     }
-    .deserialize(yaml_serde::Deserializer::from_str(text))?;
+    .deserialize(yaml_serde::Deserializer::from_str(text))
+    .map_err(|error| Unread {
+        error,
+        excess: None,
+    })?;
     Ok(root)
+}
+
+fn shape(text: &str) -> Result<Node, Unread> {
+    let tally = Tally::default();
+    let shape = Shape {
+        tally: &tally,
+        depth: 0,
+    };
+    shape
+        .deserialize(yaml_serde::Deserializer::from_str(text))
+        .map_err(|error| Unread {
+            error,
+            excess: tally.excess.take(),
+        })
 }
 
 /// The line and the column of an error of [`read`], from 1.
@@ -103,24 +147,52 @@ pub(super) fn line(text: &str, root: &mut Node, id: usize) -> usize {
         .map_or(1, |place| place.line())
 }
 
+/// What was read of a text so far.
+#[derive(Default)]
+struct Tally {
+    nodes: Cell<usize>,
+    bytes: Cell<usize>,
+    excess: Cell<Option<String>>,
+}
+
+impl Tally {
+    fn refuse<E: de::Error>(&self, excess: String) -> E {
+        let error = E::custom(&excess);
+        self.excess.set(Some(excess));
+        error
+    }
+}
+
 /// Reads a node without its text, and counts.
 #[derive(Clone, Copy)]
-struct Shape<'a>(&'a Cell<usize>);
+struct Shape<'a> {
+    tally: &'a Tally,
+    /// The lists and maps around it.
+    depth: usize,
+}
 
 impl<'de> DeserializeSeed<'de> for Shape<'_> {
     type Value = Node;
 
     fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<Node, D::Error> {
-        let id = self.0.replace(self.0.get() + 1);
+        let Shape { tally, depth } = self;
+        let id = tally.nodes.replace(tally.nodes.get() + 1);
         if id >= MOST_NODES {
-            return Err(de::Error::custom(format!(
-                "the file has more than {MOST_NODES} keys and values"
+            return Err(tally.refuse(format!(
+                "the file has more than {MOST_NODES} keys and values, with those that aliases repeat"
             )));
         }
+        if depth >= DEEPEST {
+            return Err(tally.refuse(format!("lists and maps are nested {DEEPEST} deep")));
+        }
+
         Ok(Node {
             id,
             text: String::new(),
-            value: input.deserialize_any(self)?,
+            value: input.deserialize_any(Shape {
+                tally,
+                depth: depth + 1,
+            })?,
         })
     }
 }
@@ -149,7 +221,15 @@ impl<'de> Visitor<'de> for Shape<'_> {
         visit_f64(value: f64) => Value::Float(value),
         visit_u128(_: u128) => Value::Text,
         visit_i128(_: i128) => Value::Text,
-        visit_str(_: &str) => Value::Text,
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Value, E> {
+        self.tally.bytes.update(|bytes| bytes + text.len());
+        if self.tally.bytes.get() > MOST_BYTES {
+            let excess = format!("aliases make the file larger than {} MiB", MOST_BYTES >> 20);
+            return Err(self.tally.refuse(excess));
+        }
+        Ok(Value::Text)
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
