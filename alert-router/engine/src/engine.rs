@@ -18,9 +18,10 @@ use crate::reaction::OpenMessage;
 use crate::render::muted::Muted;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
 use crate::scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
+use crate::state::group::Refused;
 use crate::state::{Group, RestoreError, State, TrackedAlert};
 use crate::time::Timestamp;
-use crate::webhook::{Alert, Labels, Webhook};
+use crate::webhook::{Alert, Labels};
 
 /// Decides which notifications the targets are sent.
 #[derive(Clone, Debug)]
@@ -57,11 +58,24 @@ pub struct TargetStatus {
     pub consecutive_failures: u32,
     /// Why the target was stopped, or why the last attempt failed.
     pub reason: Option<String>,
-    /// Whether it was stopped, because it is gone or refuses the credential. It is tried again once
-    /// an hour.
+    /// Whether it is gone, refuses the credential, or has only refused messages for five minutes.
+    /// Its messages are still tried.
     pub stopped: bool,
     /// Whether a notification is in flight.
     pub in_flight: bool,
+}
+
+impl TargetStatus {
+    /// Whether a notification has been due for more than five minutes.
+    pub fn is_late(&self, now: Timestamp) -> bool {
+        self.oldest
+            .is_some_and(|oldest| now.since(oldest) > plan::retry::PATIENCE)
+    }
+
+    /// Whether it is stopped, or late because its attempts fail.
+    pub fn takes_nothing(&self, now: Timestamp) -> bool {
+        self.stopped || (self.is_late(now) && self.consecutive_failures > 0)
+    }
 }
 
 /// When a sender last sent a webhook.
@@ -148,12 +162,6 @@ impl Engine {
     /// Applies an event. The same events in the same order always give the same state.
     pub fn apply_event(&mut self, at: Timestamp, event: &Event) -> Vec<Decision> {
         apply::apply(&mut self.state, &self.policy, &self.commands, at, event)
-    }
-
-    /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that
-    /// its sender tries again, and apply [`Event::TableFull`] unless [`Engine::is_full`].
-    pub fn has_room(&self, sender: &str, webhook: &Webhook) -> bool {
-        self.state.has_room(sender, webhook, &self.policy)
     }
 
     /// Whether [`Event::TableFull`] was applied and there has been no room since.
@@ -443,6 +451,15 @@ impl Engine {
             .copied()
     }
 
+    /// Whether a critical alert fires that was given up, and that no target has accepted.
+    pub fn has_refused_alert(&self) -> bool {
+        let mut groups = self.state.groups.values();
+        groups.any(|group| {
+            let is_unheard = |refused: Refused| group.heard_revision < refused.revision;
+            group.open && group.refused.is_some_and(is_unheard)
+        })
+    }
+
     /// How many alerts are unknown.
     pub fn unknown_alerts(&self) -> usize {
         self.state
@@ -529,14 +546,8 @@ impl Engine {
     /// The whole state as bytes, for [`Engine::restore`]. The policy is not part of it.
     pub fn checkpoint(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
-        self.append_checkpoint(&mut bytes);
+        let _ = self.state.write(&mut bytes);
         bytes
-    }
-
-    /// Appends the checkpoint to `bytes`. In an alert storm the state has megabytes, which should
-    /// not be copied.
-    pub fn append_checkpoint(&self, bytes: &mut Vec<u8>) {
-        let _ = self.state.write(bytes);
     }
 
     /// The state as it is now, to make its checkpoint on another thread. The time that this takes

@@ -62,7 +62,7 @@ pub enum Event {
         senders: Vec<String>,
     },
     /// A webhook about a new group was refused because the table of groups is full
-    /// ([`crate::Engine::has_room`]).
+    /// ([`crate::Engine::admit`]).
     TableFull,
     /// The machine's clock was changed. The time of this event is by the new clock.
     ClockSet {
@@ -267,7 +267,7 @@ pub enum Outcome {
         /// A link to the message, if known.
         link: Option<String>,
     },
-    /// The target will never accept this message. It is given up, after a simpler form was tried.
+    /// The target refuses this message. Whether it takes others decides what that means.
     Refused {
         /// The reason, for people: `Discord 400 (50035: embeds[0].title)`.
         reason: String,
@@ -279,8 +279,8 @@ pub enum Outcome {
         /// A short reason for the lock screen: `Discord 503`.
         reason: String,
     },
-    /// The target no longer exists or refuses the credential. It is stopped, and tried again once
-    /// an hour.
+    /// The target no longer exists or refuses the credential. That is a refusal that stops
+    /// it at once.
     Gone {
         /// The reason, for people.
         reason: String,

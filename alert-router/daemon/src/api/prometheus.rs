@@ -5,7 +5,7 @@ use std::time::Duration;
 use gjallarhorn_client::{Error, Settings};
 use gjallarhorn_engine::Labels;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use url::form_urlencoded::Serializer;
 
 use super::Api;
@@ -17,6 +17,8 @@ use crate::secrets::Credentials;
 const DEADLINE: Duration = Duration::from_secs(4);
 /// The largest response: some thousand alerts.
 const LIMIT_BYTES: usize = 2 << 20;
+/// The most series in it, and in all responses for one page. Each takes 1 KiB, however short it is.
+pub const MOST_SERIES: usize = 10_000;
 
 /// The Prometheus of a configuration, if it names one.
 ///
@@ -124,6 +126,9 @@ async fn ask<T: DeserializeOwned>(server: &Api, path: &str) -> Result<Vec<T>, St
         200 => {}
         status @ (401 | 403) => return Err(format!("status {status}, see prometheus_access")),
         status => return Err(format!("status {status}")),
+    }
+    if read::<IgnoredAny>(&response.body)?.len() > MOST_SERIES {
+        return Err("too many series".to_owned());
     }
     read(&response.body)
 }

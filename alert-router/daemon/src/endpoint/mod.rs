@@ -34,6 +34,8 @@ pub const PATH: &str = "/v1/alertmanager";
 pub const SENDERS_PATH: &str = "/v1/senders";
 /// How long reading the body may take.
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
+/// A body up to this size is parsed whole, without a look at its alerts before.
+const SMALL_BODY: usize = 256 << 10;
 
 /// The webhook endpoint.
 #[derive(Debug)]
@@ -103,17 +105,11 @@ impl WebhookEndpoint {
             return unknown_sender();
         };
         let delivery = self.ids.next(self.shared.clock.now());
-        let event = event_of(&sender, &delivery, &request.body, &self.limits);
-        match &event {
-            Event::Received { webhook, .. } => {
-                self.shared.arrivals.accepted(&sender, webhook, began)
-            }
-            _ => self
-                .shared
-                .arrivals
-                .accepted(&sender, &Webhook::default(), began),
-        }
-        let result = self.store(event, request.body).await;
+        let result = self
+            .store(&sender, &delivery, request.body, |webhook| {
+                self.shared.arrivals.accepted(&sender, webhook, began);
+            })
+            .await;
         self.shared
             .metrics
             .answered(self.label(&sender), result.label(), began.elapsed());
@@ -123,13 +119,35 @@ impl WebhookEndpoint {
     /// Stores a webhook that the router has made itself, and gives it an id.
     pub(crate) async fn accept(&self, sender: &str, body: Bytes) -> (WebhookResult, DeliveryId) {
         let delivery = self.ids.next(self.shared.clock.now());
-        let event = event_of(sender, &delivery, &body, &self.limits);
-        (self.store(event, body).await, delivery)
+        (self.store(sender, &delivery, body, |_| ()).await, delivery)
     }
 
-    async fn store(&self, event: Event, raw: Bytes) -> WebhookResult {
-        let readable = matches!(event, Event::Received { .. });
-        match self.events.submit_webhook(event, Some(raw)).await {
+    /// Stores a body. `note` gets its webhook, which is empty if it cannot be parsed.
+    async fn store(
+        &self,
+        sender: &str,
+        delivery: &DeliveryId,
+        mut body: Bytes,
+        note: impl FnOnce(&Webhook),
+    ) -> WebhookResult {
+        if body.len() > SMALL_BODY
+            && let Some(shorter) = self.shared.engine().shorten(sender, &body, &self.limits)
+        {
+            body = shorter.into();
+        }
+
+        let mut readable = false;
+        let stored = self.events.submit_webhook(body, |body| {
+            let event = event_of(sender, delivery, body, &self.limits);
+            if let Event::Received { webhook, .. } = &event {
+                readable = true;
+                note(webhook);
+            } else {
+                note(&Webhook::default());
+            }
+            event
+        });
+        match stored.await {
             Ok(Stored::OnDisk) if readable => WebhookResult::Accepted,
             Ok(Stored::OnDisk) => WebhookResult::Unreadable,
             Ok(Stored::InMemory) => WebhookResult::NotPersisted,
@@ -158,7 +176,7 @@ impl WebhookEndpoint {
             reason,
         };
         let beginning = request.body.clone();
-        tokio::spawn(async move { self.events.submit_webhook(event, Some(beginning)).await });
+        tokio::spawn(async move { self.events.submit_webhook(beginning, |_| event).await });
     }
 
     /// The sender's name as a label. Unknown names share one value, so that nobody can create
@@ -245,7 +263,7 @@ pub enum WebhookResult {
     Unreadable,
     /// The journal cannot be written. The alerts are delivered from memory.
     NotPersisted,
-    /// Refused, because too many groups of alerts are open.
+    /// Refused, wholly or in part, because too many alerts are open.
     TooManyGroups,
     /// Refused by the event loop.
     NotAccepted(SubmitError),
@@ -285,7 +303,7 @@ pub fn response(result: WebhookResult, delivery: &str) -> Answer {
             send_again(json!({ "delivery": delivery, "error": error }))
         }
         WebhookResult::TooManyGroups => {
-            send_again(json!({ "error": "too many groups of alerts are open: send it again" }))
+            send_again(json!({ "error": "too many alerts are open: send it again" }))
         }
         WebhookResult::NotAccepted(error) => send_again(json!({ "error": error.to_string() })),
     }

@@ -1,11 +1,13 @@
 //! Submits events to the event loop, and waits until they are persisted.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{DeliveryId, Limits, parse};
-use tokio::sync::{mpsc, oneshot};
+use gjallarhorn_engine::{DeliveryId, Limits, WEBHOOK_BYTES, parse};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
 
-use crate::journal::Entry;
+use crate::journal::{Entry, rows};
 
 /// The event of a body: a webhook, or bytes that cannot be parsed.
 pub(crate) fn event_of(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
@@ -34,7 +36,10 @@ pub(super) struct Queued {
     pub(super) raw: Option<Bytes>,
     /// Further rows of the same commit.
     pub(super) extra: Vec<Entry>,
+    /// Some alerts of the webhook had no room.
+    pub(super) is_partly_refused: bool,
     reply: Option<oneshot::Sender<Stored>>,
+    _place: Option<OwnedSemaphorePermit>,
 }
 
 impl Queued {
@@ -44,7 +49,9 @@ impl Queued {
             event,
             raw: None,
             extra: Vec::new(),
+            is_partly_refused: false,
             reply: None,
+            _place: None,
         }
     }
 
@@ -56,10 +63,30 @@ impl Queued {
         }
     }
 
+    /// The size of the webhook's body.
+    pub(super) fn bytes(&self) -> usize {
+        self.raw.as_ref().map_or(0, Bytes::len)
+    }
+
+    /// Replaces the body of a webhook, and its event.
+    pub(super) fn replace_body(&mut self, body: Vec<u8>) {
+        if let Event::Received {
+            source, delivery, ..
+        } = &self.event
+        {
+            self.event = event_of(source, delivery, &body, &rows::limits_of_accepted());
+            self.raw = Some(body.into());
+        }
+    }
+
     /// Tells whoever waits where the event is stored.
     pub(super) fn answer(self, stored: Stored) {
         if let Some(reply) = self.reply {
-            let _ = reply.send(stored);
+            let _ = reply.send(if self.is_partly_refused {
+                Stored::Refused
+            } else {
+                stored
+            });
         }
     }
 }
@@ -71,7 +98,7 @@ pub enum Stored {
     OnDisk,
     /// In memory only: it was applied, but a crash would lose it.
     InMemory,
-    /// Nowhere, because too many groups of alerts are open. The sender must try again.
+    /// Nowhere or only in part, because too many alerts are open. The sender must try again.
     Refused,
 }
 
@@ -90,29 +117,42 @@ pub enum SubmitError {
 #[derive(Clone, Debug)]
 pub struct EventSender {
     queue: mpsc::Sender<Queued>,
+    /// One permit for each byte of the webhooks that may be parsed and wait.
+    places: Arc<Semaphore>,
 }
 
 impl EventSender {
     /// A sender for this queue.
     pub(super) fn new(queue: mpsc::Sender<Queued>) -> Self {
-        EventSender { queue }
+        EventSender {
+            queue,
+            places: Arc::new(Semaphore::new(WEBHOOK_BYTES)),
+        }
     }
 
-    /// Submits a webhook and waits until it is stored. A full queue is an error.
+    /// Submits the event that `read` makes of a body, and waits until it is stored. It is made
+    /// only when few bytes of other webhooks wait, because it is larger than the body.
     ///
     /// # Errors
-    /// [`SubmitError`] if it was not accepted.
+    /// [`SubmitError`] if it was not accepted. A full queue is an error.
     pub(crate) async fn submit_webhook(
         &self,
-        event: impl Into<Event>,
-        raw: Option<Bytes>,
+        mut raw: Bytes,
+        read: impl FnOnce(&[u8]) -> Event,
     ) -> Result<Stored, SubmitError> {
+        let bytes = u32::try_from(raw.len().min(WEBHOOK_BYTES)).unwrap_or(u32::MAX);
+        let place = self.places.clone().acquire_many_owned(bytes).await.ok();
+
+        let event = read(&raw);
+        if matches!(event, Event::Unreadable { .. }) {
+            raw.truncate(WEBHOOK_BYTES);
+        }
+
         let (reply, stored) = oneshot::channel();
         let queued = Queued {
-            event: event.into(),
-            raw,
-            extra: Vec::new(),
             reply: Some(reply),
+            _place: place,
+            ..Queued::with_bytes(event, raw)
         };
         self.queue.try_send(queued).map_err(|error| match error {
             mpsc::error::TrySendError::Full(_) => SubmitError::Overloaded,
@@ -133,10 +173,9 @@ impl EventSender {
     ) -> Result<Stored, SubmitError> {
         let (reply, stored) = oneshot::channel();
         let queued = Queued {
-            event: event.into(),
-            raw: None,
             extra,
             reply: Some(reply),
+            ..Queued::of(event.into())
         };
         self.queue
             .send(queued)

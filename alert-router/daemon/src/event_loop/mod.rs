@@ -22,8 +22,8 @@ mod write_backlog;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::Timestamp;
 use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Admission, Timestamp};
 use gjallarhorn_service::failure::chain;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{Instant, sleep_until};
@@ -159,31 +159,67 @@ impl EventLoop {
         {
             events.push(next);
         }
-        let events = self.refuse_new_groups(events);
-        if !events.is_empty() {
-            self.process(events).await;
+
+        let (mut accepted, mut promised) = (Vec::new(), 0);
+        for queued in events {
+            let room = match &queued.event {
+                Event::Received {
+                    source, webhook, ..
+                } => self.shared.engine().room_for(source, webhook, promised),
+                _ => Some(0),
+            };
+            if let Some(bytes) = room {
+                promised += bytes;
+                accepted.push(queued);
+                continue;
+            }
+
+            // What fits of this webhook depends on those before it.
+            self.process_any(std::mem::take(&mut accepted)).await;
+            promised = 0;
+            let admitted = self.admit(queued);
+            self.process_any(admitted).await;
+        }
+        self.process_any(accepted).await;
+
+        if self.timer.is_log_large() && !self.failing {
+            let entries = self.whole_state(self.shared.clock.now());
+            self.commit(entries).await;
+            self.timer.checkpointed();
         }
     }
 
-    /// Refuses webhooks about new groups while the table of groups is full, because what is not
-    /// stored must not be acknowledged. The first refusal is an event, so that a person is told.
-    fn refuse_new_groups(&self, events: Vec<Queued>) -> Vec<Queued> {
+    /// The events for what fits of a webhook. What is not stored must not be acknowledged. The
+    /// first refusal is an event, so that a person is told.
+    fn admit(&self, mut queued: Queued) -> Vec<Queued> {
+        let (Event::Received { source, .. }, Some(raw)) = (&queued.event, &queued.raw) else {
+            return vec![queued];
+        };
         let engine = self.shared.engine();
-        let (mut accepted, mut known) = (Vec::new(), engine.is_full());
-        for queued in events {
-            match &queued.event {
-                Event::Received {
-                    source, webhook, ..
-                } if !engine.has_room(source, webhook) => {
-                    if !std::mem::replace(&mut known, true) {
-                        accepted.push(Queued::of(Event::TableFull));
-                    }
-                    queued.answer(Stored::Refused);
-                }
-                _ => accepted.push(queued),
-            }
+        let admission = engine.admit(source, raw, &rows::limits_of_accepted());
+
+        let is_refused = matches!(admission, Admission::Part(_) | Admission::Nothing);
+        let mut events = Vec::new();
+        if is_refused && !engine.is_full() {
+            events.push(Queued::of(Event::TableFull));
         }
-        accepted
+
+        queued.is_partly_refused = is_refused;
+        match admission {
+            Admission::Whole => events.push(queued),
+            Admission::WithoutUnknownEnds(body) | Admission::Part(body) => {
+                queued.replace_body(body);
+                events.push(queued);
+            }
+            Admission::Nothing => queued.answer(Stored::Refused),
+        }
+        events
+    }
+
+    async fn process_any(&mut self, events: Vec<Queued>) {
+        if !events.is_empty() {
+            self.process(events).await;
+        }
     }
 
     /// Writes events to the journal, applies them, and answers whoever waits.
@@ -214,7 +250,8 @@ impl EventLoop {
         let commit = self.begin_commit(entries);
         self.apply(&events, at, clock_change);
         let stored = self.end_commit(commit).await;
-        self.timer.events(events.len());
+        self.timer
+            .events(events.len(), events.iter().map(Queued::bytes).sum());
         events.into_iter().for_each(|queued| queued.answer(stored));
         self.shared.announce(self.seq);
     }
@@ -229,7 +266,7 @@ impl EventLoop {
             let rows = rows::apply_event(&mut engine, seq, at, &queued.event);
             self.startup_buffer
                 .iter_mut()
-                .for_each(|buffer| buffer.add(at, &queued.event));
+                .for_each(|buffer| buffer.add(at, &queued.event, queued.bytes()));
             self.shared.metrics.count_event(&queued.event);
             self.shared
                 .metrics
@@ -252,12 +289,11 @@ impl EventLoop {
     fn whole_state(&mut self, at: Timestamp) -> Vec<Entry> {
         self.checkpoint.cancel();
         let mut entries = self.backlog.take();
-        let body = self.shared.engine().checkpoint();
-        entries.push(Entry::Checkpoint {
-            seq: self.seq,
-            at_ms: at.0,
-            body,
-        });
+        let snapshot = self.shared.engine().snapshot();
+        // Writing into memory cannot fail.
+        entries.extend(Entry::packed_checkpoint(self.seq, at.0, |to| {
+            snapshot.write(to)
+        }));
         entries
     }
 
@@ -273,7 +309,7 @@ impl EventLoop {
         let policy = self.shared.engine().policy().clone();
         self.own_alerts.clear();
         if let Some(event) = journal_alerts::opened(&self.shared.engine()) {
-            buffer.add(self.shared.clock.now(), &event);
+            buffer.add(self.shared.clock.now(), &event, 0);
         }
         let (replay, seq) = buffer.append_to(policy, &stored);
         let note = replay.noted(note);
@@ -415,9 +451,7 @@ impl EventLoop {
             .timer
             .fall_due(&self.shared.engine(), self.shared.clock.now());
         events.extend(event.map(Queued::of));
-        if !events.is_empty() {
-            self.process(events).await;
-        }
+        self.process_any(events).await;
         if self.timer.checkpoint_due() && !self.failing {
             // The rows that wait are written with it.
             self.checkpoint.begin(

@@ -1,28 +1,18 @@
 use std::collections::BTreeMap;
 
-use gjallarhorn_engine::{Alert, Bounds, DeliveryId, Engine, Policy, Target, TargetName, Webhook};
+use gjallarhorn_engine::{Bounds, DeliveryId, Engine, Policy, Target, TargetName};
 use tempfile::TempDir;
 
 use super::*;
 use crate::clock::Clock;
 use crate::metrics::Metrics;
 
-fn received(group: &str) -> Event {
-    let alert = Alert {
-        fingerprint: group.into(),
-        starts_at: Timestamp::from_secs(2_000_000_000),
-        ..Alert::default()
-    };
-    let webhook = Webhook {
-        group_key: group.into(),
-        alerts: vec![alert],
-        ..Webhook::default()
-    };
-    Event::Received {
-        source: "am".into(),
-        delivery: DeliveryId(group.into()),
-        webhook: Box::new(webhook),
-    }
+fn body(group: &str) -> bytes::Bytes {
+    format!(r#"{{"groupKey":"{group}","alerts":[{{"fingerprint":"{group}"}}]}}"#).into()
+}
+
+fn received(body: &[u8]) -> Event {
+    event_of("am", &DeliveryId::default(), body, &Default::default())
 }
 
 /// What is not kept is not acknowledged: the sender must try again.
@@ -64,7 +54,7 @@ async fn a_group_without_a_place_is_refused_and_a_known_one_is_not() {
         ("a", Stored::OnDisk),
     ] {
         assert_eq!(
-            events.submit_webhook(received(group), None).await,
+            events.submit_webhook(body(group), received).await,
             Ok(kept),
             "{group}"
         );
@@ -102,20 +92,7 @@ async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
             0,
             keep,
         );
-        let webhook = |group: &str| {
-            let raw = bytes::Bytes::from(format!(
-                r#"{{"groupKey":"{group}","alerts":[{{"fingerprint":"{group}"}}]}}"#
-            ));
-            let webhook = Box::new(gjallarhorn_engine::parse(&raw, &Default::default()).unwrap());
-            vec![Queued::with_bytes(
-                Event::Received {
-                    source: "am".into(),
-                    delivery: DeliveryId::default(),
-                    webhook,
-                },
-                raw,
-            )]
-        };
+        let webhook = |group: &str| vec![Queued::with_bytes(received(&body(group)), body(group))];
         let configured = shared.engine().event_for_policy();
         event_loop
             .start(Vec::new(), vec![configured], Ok(Note::default()))

@@ -13,6 +13,8 @@ use crate::journal::retention::Keep;
 /// [`CHECKPOINT_PAUSE`].
 const LONG_LOG: usize = 2_000;
 const CHECKPOINT_PAUSE: Duration = Duration::from_secs(30);
+/// After this many bytes of webhooks it does so at once, because a start reads them all.
+const LARGE_LOG: usize = 8 << 20;
 /// After this time a checkpoint replaces any log.
 const OLD_LOG: Duration = Duration::from_secs(600);
 const TIDY: Duration = Duration::from_secs(60);
@@ -22,6 +24,7 @@ const TIDY: Duration = Duration::from_secs(60);
 pub(super) struct Timer {
     keep: Keep,
     events: usize,
+    bytes: usize,
     touched: bool,
     /// The next tick. Events do not postpone it, or the timers would stand still while many arrive.
     promised: Option<Instant>,
@@ -37,6 +40,7 @@ impl Timer {
         Timer {
             keep,
             events: 0,
+            bytes: 0,
             touched: true,
             promised: None,
             checkpoint: now,
@@ -44,8 +48,9 @@ impl Timer {
         }
     }
 
-    /// Events were added to the log.
-    pub(super) fn events(&mut self, count: usize) {
+    /// Events were added to the log, with so many bytes of webhooks.
+    pub(super) fn events(&mut self, count: usize, bytes: usize) {
+        self.bytes += bytes;
         self.events += count;
         self.touched = true;
     }
@@ -53,6 +58,7 @@ impl Timer {
     /// A checkpoint replaced the log.
     pub(super) fn checkpointed(&mut self) {
         self.events = 0;
+        self.bytes = 0;
         self.checkpoint = Instant::now();
     }
 
@@ -61,6 +67,12 @@ impl Timer {
     pub(super) fn checkpoint_due(&self) -> bool {
         let age = self.checkpoint.elapsed();
         (self.events >= LONG_LOG && age >= CHECKPOINT_PAUSE) || (self.events > 0 && age >= OLD_LOG)
+    }
+
+    /// Whether the log must not grow before a checkpoint has replaced it.
+    #[must_use]
+    pub(super) fn is_log_large(&self) -> bool {
+        self.bytes >= LARGE_LOG
     }
 
     /// The retention, if it is time to apply it and anything was written since.

@@ -55,12 +55,7 @@ impl WriteBacklog {
     /// Adds the rows of a failed commit. Events and checkpoints are left out, because the next
     /// checkpoint contains them.
     pub(super) fn put_back(&mut self, mut rows: Vec<Entry>) {
-        rows.retain(|row| {
-            !matches!(
-                row,
-                Entry::Event { .. } | Entry::Checkpoint { .. } | Entry::PackedCheckpoint { .. }
-            )
-        });
+        rows.retain(|row| !matches!(row, Entry::Event { .. } | Entry::Checkpoint { .. }));
         let newer = self.take();
         self.add(rows);
         self.add(newer);
@@ -97,16 +92,19 @@ const MOST_EVENTS: usize = 10_000;
 #[derive(Debug, Default)]
 pub(super) struct StartupBuffer {
     events: Vec<(Timestamp, Event)>,
+    bytes: usize,
 }
 
 impl StartupBuffer {
-    /// Adds an event.
-    pub(super) fn add(&mut self, at: Timestamp, event: &Event) {
+    /// Adds an event, whose webhook had so many bytes. One without room is left out: its sender
+    /// was told to send it again.
+    pub(super) fn add(&mut self, at: Timestamp, event: &Event, bytes: usize) {
         let attempt = matches!(
             event,
             Event::Started { .. } | Event::Answered { .. } | Event::Interrupted { .. }
         );
-        if !attempt && self.events.len() < MOST_EVENTS {
+        if !attempt && self.events.len() < MOST_EVENTS && self.bytes + bytes <= MOST {
+            self.bytes += bytes;
             self.events.push((at, event.clone()));
         }
     }
@@ -204,7 +202,7 @@ mod tests {
             ..StoredState::default()
         };
         let mut buffer = StartupBuffer::default();
-        buffer.add(Timestamp(5), &received("new"));
+        buffer.add(Timestamp(5), &received("new"), 0);
         let (Replay { engine, .. }, seq) = buffer.append_to(Policy::default(), &stored);
         assert_eq!(seq, 2);
         assert_eq!(

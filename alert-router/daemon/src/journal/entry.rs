@@ -63,16 +63,7 @@ pub enum Entry {
         seq: u64,
         /// When it was taken.
         at_ms: i64,
-        /// The engine's bytes.
-        body: Vec<u8>,
-    },
-    /// The same, compressed already: see [`Entry::packed_checkpoint`].
-    PackedCheckpoint {
-        /// The last event it contains.
-        seq: u64,
-        /// When it was taken.
-        at_ms: i64,
-        /// The engine's bytes, compressed.
+        /// The engine's bytes, compressed: see [`Entry::packed_checkpoint`].
         body: Vec<u8>,
     },
     /// One alert of a webhook.
@@ -198,7 +189,7 @@ impl Entry {
     ) -> io::Result<Entry> {
         let mut to = BufWriter::new(ZlibEncoder::new(Vec::new(), Compression::fast()));
         write(&mut to)?;
-        Ok(Entry::PackedCheckpoint {
+        Ok(Entry::Checkpoint {
             seq,
             at_ms,
             body: to.into_inner()?.finish()?,
@@ -231,8 +222,7 @@ impl Entry {
         64 + match self {
             Entry::Webhook { body, .. }
             | Entry::Event { body, .. }
-            | Entry::Checkpoint { body, .. }
-            | Entry::PackedCheckpoint { body, .. } => body.len(),
+            | Entry::Checkpoint { body, .. } => body.len(),
             Entry::Decision(row) => row.reason.len(),
             _ => 192,
         }
@@ -256,8 +246,7 @@ impl Entry {
             Entry::Event { seq, at_ms, kind, body } => to
                 .prepare_cached("INSERT OR REPLACE INTO event VALUES(?,?,?,?)")?
                 .execute(params![sql(*seq), at_ms, kind, body])?,
-            Entry::Checkpoint { seq, at_ms, body } => write_checkpoint(to, *seq, *at_ms, &compressed(body))?,
-            Entry::PackedCheckpoint { seq, at_ms, body } => write_checkpoint(to, *seq, *at_ms, body)?,
+            Entry::Checkpoint { seq, at_ms, body } => write_checkpoint(to, *seq, *at_ms, body)?,
             Entry::Alert(row) => write_alert(to, row)?,
             Entry::Started(row) => to
                 .prepare_cached("INSERT OR REPLACE INTO attempt(seq, target, number, what, at_ms) VALUES(?,?,?,?,?)")?
@@ -343,13 +332,6 @@ fn put(
         0 => Ok(to.prepare_cached(replace)?.execute(row)?),
         written => Ok(written),
     }
-}
-
-/// Writing into memory cannot fail.
-fn compressed(bytes: &[u8]) -> Vec<u8> {
-    let mut to = ZlibEncoder::new(Vec::new(), Compression::fast());
-    let _ = to.write_all(bytes);
-    to.finish().unwrap_or_default()
 }
 
 /// Records this program as the writer of the journal.

@@ -3,7 +3,8 @@
 use std::io::Read as _;
 use std::time::Duration;
 
-use flate2::read::ZlibDecoder;
+use flate2::Compression;
+use flate2::read::{ZlibDecoder, ZlibEncoder};
 use gjallarhorn_engine::Timestamp;
 use rusqlite::Row;
 
@@ -13,6 +14,8 @@ use super::store::Store;
 
 /// No state is larger; more would be damage.
 const LARGEST_STATE: u64 = 1 << 30;
+/// Larger webhooks wait for their replay compressed. The log of a storm may have hundreds.
+const LARGE_BODY: usize = 16 << 10;
 
 /// Everything the router needs to continue where the last process stopped.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -51,7 +54,7 @@ pub struct StoredWebhook {
     pub delivery: String,
     /// Which sender.
     pub source: String,
-    /// The body.
+    /// The body, compressed if it is large.
     pub body: Vec<u8>,
 }
 
@@ -169,7 +172,7 @@ impl Store {
 
 /// Bytes that cannot be unpacked are given as they are: whoever restores them says that they are
 /// damaged.
-fn unpacked(packed: Vec<u8>) -> Vec<u8> {
+pub(super) fn unpacked(packed: Vec<u8>) -> Vec<u8> {
     let mut bytes = Vec::new();
     match ZlibDecoder::new(packed.as_slice())
         .take(LARGEST_STATE)
@@ -180,6 +183,16 @@ fn unpacked(packed: Vec<u8>) -> Vec<u8> {
     }
 }
 
+fn packed_if_large(body: Vec<u8>) -> Vec<u8> {
+    if body.len() <= LARGE_BODY {
+        return body;
+    }
+    let mut packed = Vec::new();
+    let read = ZlibEncoder::new(body.as_slice(), Compression::fast()).read_to_end(&mut packed);
+    packed.shrink_to_fit();
+    read.map_or(body, |_| packed)
+}
+
 fn event(row: &Row<'_>) -> rusqlite::Result<StoredEvent> {
     let webhook = match (
         row.get::<_, Option<String>>(4)?,
@@ -188,7 +201,7 @@ fn event(row: &Row<'_>) -> rusqlite::Result<StoredEvent> {
         (Some(delivery), Some(body)) => Some(StoredWebhook {
             delivery,
             source: row.get(5)?,
-            body,
+            body: packed_if_large(body),
         }),
         _ => None,
     };

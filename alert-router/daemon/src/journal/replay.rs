@@ -1,7 +1,6 @@
 //! Restores the engine from a checkpoint and the events after it, whichever release wrote them.
 
-use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Engine, Limits, Policy, Timestamp};
+use gjallarhorn_engine::{Engine, Policy, Timestamp};
 use gjallarhorn_service::failure::chain;
 use tracing::error;
 
@@ -90,26 +89,20 @@ impl Replay {
     }
 }
 
-/// The size of a webhook was checked when it was accepted, against a limit that may be above the
-/// default.
-fn read(row: &StoredEvent) -> Option<Event> {
-    rows::read_event(
-        row,
-        &Limits {
-            bytes: usize::MAX,
-            ..Limits::default()
-        },
-    )
-}
-
 fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
-    let rows = rows::apply_event(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
+    let rows = rows::apply_event(
+        engine,
+        row.seq,
+        Timestamp(row.at_ms),
+        &rows::read_event(row)?,
+    );
     old_journals::decide_as_its_release(engine, row);
     Some(rows)
 }
 
 fn apply_format_1(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
     let at = Timestamp(row.at_ms);
-    let (event, decisions) = old_journals::apply_format_1(engine, at, read(row), &row.body)?;
+    let (event, decisions) =
+        old_journals::apply_format_1(engine, at, rows::read_event(row), &row.body)?;
     Some(rows::ledger_rows(row.seq, at, &event, &decisions))
 }

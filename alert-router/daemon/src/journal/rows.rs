@@ -13,7 +13,7 @@ use gjallarhorn_engine::{
 
 use crate::journal::Entry;
 use crate::journal::entry::{AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow};
-use crate::journal::load::StoredEvent;
+use crate::journal::load::{StoredEvent, unpacked};
 
 const RECEIVED: &str = "received";
 const REPORTED: &str = "reported";
@@ -173,8 +173,17 @@ fn decision_row(seq: u64, n: u32, at: Timestamp, decision: &Decision) -> Decisio
     }
 }
 
+/// The size of a webhook was checked when it was accepted, against a limit that may be above the
+/// default.
+pub(crate) fn limits_of_accepted() -> Limits {
+    Limits {
+        bytes: usize::MAX,
+        ..Limits::default()
+    }
+}
+
 /// Reads an event back. `None` if the row cannot be understood any more.
-pub(crate) fn read_event(stored: &StoredEvent, limits: &Limits) -> Option<Event> {
+pub(crate) fn read_event(stored: &StoredEvent) -> Option<Event> {
     // Earlier releases have stored several kinds of events under these names.
     if [LEARNED, REPORTED].contains(&stored.kind.as_str()) {
         return gjallarhorn_engine::read_old_event(&stored.body);
@@ -183,7 +192,7 @@ pub(crate) fn read_event(stored: &StoredEvent, limits: &Limits) -> Option<Event>
         return serde_json::from_slice(&stored.body).ok();
     }
     let kept = stored.webhook.as_ref()?;
-    let webhook = Box::new(parse(&kept.body, limits).ok()?);
+    let webhook = Box::new(parse(&unpacked(kept.body.clone()), &limits_of_accepted()).ok()?);
     Some(Event::Received {
         source: kept.source.clone(),
         delivery: DeliveryId(kept.delivery.clone()),
@@ -319,10 +328,7 @@ mod tests {
         ];
         for event in events {
             let rows = event_rows(1, Timestamp(9), &event, None);
-            assert_eq!(
-                read_event(&stored(&rows, None), &Limits::default()),
-                Some(event)
-            );
+            assert_eq!(read_event(&stored(&rows, None)), Some(event));
         }
     }
 
@@ -342,14 +348,7 @@ mod tests {
             source: "am".into(),
             body: raw.to_vec(),
         };
-        assert_eq!(
-            read_event(&stored(&rows, Some(kept)), &Limits::default()),
-            Some(event)
-        );
-        assert_eq!(
-            read_event(&stored(&rows, None), &Limits::default()),
-            None,
-            "its bytes are gone"
-        );
+        assert_eq!(read_event(&stored(&rows, Some(kept))), Some(event));
+        assert_eq!(read_event(&stored(&rows, None)), None, "its bytes are gone");
     }
 }

@@ -123,11 +123,7 @@ fn a_large_checkpoint_comes_back_whole_and_the_next_replaces_all_of_it() {
         .collect();
     for (seq, body, parts) in [(1, large, 3), (2, b"small".to_vec(), 1), (3, Vec::new(), 1)] {
         store
-            .commit(&[Entry::Checkpoint {
-                seq,
-                at_ms: 1_000,
-                body: body.clone(),
-            }])
+            .commit(&[Entry::packed_checkpoint(seq, 1_000, |to| to.write_all(&body)).unwrap()])
             .expect("commits");
         let stored = store.load().expect("recalls");
         assert_eq!(stored.checkpoint, Some((seq, body)));
@@ -400,11 +396,7 @@ fn raw_bytes_go_before_the_ledger() {
         .commit(&[event(1), webhook(1), alert(1)])
         .expect("commits");
     store
-        .commit(&[Entry::Checkpoint {
-            seq: 1,
-            at_ms: 1,
-            body: vec![],
-        }])
+        .commit(&[Entry::packed_checkpoint(1, 1, |_| Ok(())).unwrap()])
         .expect("commits");
     store
         .prune(

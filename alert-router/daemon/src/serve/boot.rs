@@ -57,6 +57,7 @@ pub(crate) async fn restore(
     };
     let clock = Clock::start(stored.newest_ms);
     let seq = stored.last_seq();
+    info!(events = stored.events.len(), "replaying the journal");
     let replay = Replay::of(policy, &stored);
     let opened = opened.map(|note| replay.noted(note));
     let Replay { engine, rows, .. } = replay;

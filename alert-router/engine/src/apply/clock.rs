@@ -45,7 +45,7 @@ impl State {
 
     /// When [`State::tick`] will next change something.
     pub(crate) fn wake_at(&self, policy: &Policy) -> Option<Timestamp> {
-        if self.table_full && self.has_room_for_group(policy) {
+        if self.table_full && self.has_room_again(policy) {
             return Some(Timestamp::default());
         }
         let senders = self.senders.iter().filter(|(_, sender)| !sender.silent);
@@ -296,6 +296,7 @@ impl Group {
             times.into_iter().flatten().for_each(shift);
             shift(&mut delivery.failures.not_before);
             delivery.failures.last_failed_at.iter_mut().for_each(shift);
+            delivery.failures.refused_since.iter_mut().for_each(shift);
             if let Some(message) = &mut delivery.main_message {
                 shift(&mut message.posted_at);
                 shift(&mut message.updated_at);

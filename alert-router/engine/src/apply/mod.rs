@@ -33,6 +33,8 @@ mod table;
 mod waits;
 mod webhook;
 
+pub(crate) use webhook::{INFO_INHIBITOR, WATCHDOG};
+
 use crate::commands::Commands;
 use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
@@ -131,7 +133,7 @@ pub(crate) fn apply(
         Event::WeeklyReportSent { target, day } => {
             state.weekly_reports.insert(target.clone(), day.clone());
         }
-        Event::TargetGone { target, reason } => state.target_gone(context, target, reason),
+        Event::TargetGone { target, reason } => state.stop_target(context, target, reason),
         Event::FaultSeen { part, fault } => state.report_fault(context, *part, fault.as_ref()),
         Event::Clock => state.tick(context),
     }
@@ -161,11 +163,10 @@ impl State {
                     .target(target);
                 TargetState::new(at)
             });
-            if target_state.stop_reason.is_some() {
-                target_state.not_before = at;
-            }
-            // The cause may have been corrected, and the next retry of a mail may be an hour away.
-            if target_state.consecutive_failures >= own_alerts::ATTEMPTS {
+            // The cause may have been corrected, and the next retry may be an hour away.
+            if target_state.stop_reason.is_some()
+                || target_state.consecutive_failures >= own_alerts::ATTEMPTS
+            {
                 target_state.not_before = at;
                 target_state.recovered_at = Some(at);
             }

@@ -270,7 +270,7 @@ impl State {
 
 impl TrackedAlert {
     /// `None` until it has moved.
-    pub(super) fn copies(&self) -> Option<&Vec<u64>> {
+    pub(crate) fn copies(&self) -> Option<&Vec<u64>> {
         self.certainty().copies.as_ref()
     }
 

@@ -107,14 +107,13 @@ fn webhooks_unreadable<'a>(sender: &str, reason: &'a str) -> OwnAlert<'a> {
     }
 }
 
-fn table_full(groups: usize) -> OwnAlert<'static> {
+fn table_full() -> OwnAlert<'static> {
     OwnAlert {
         name: "RouterFull",
         severity: Severity::Critical,
         about: "full".to_owned(),
-        summary: format!(
-            "alert router is full: {groups} groups of alerts fire, new ones wait in Alertmanager"
-        ),
+        summary: "alert router is full: too many alerts fire, new ones wait in Alertmanager"
+            .to_owned(),
         action: "In Alertmanager, silence what repeats, or group by fewer labels (`group_by`)"
             .to_owned(),
         resolved: "alert router has room for new alerts again".to_owned(),
@@ -170,7 +169,15 @@ impl State {
             .own_group(&own_alert.about)
             .and_then(|(_, group)| group.firing().next())
         {
-            Some(firing) => alert.starts_at = firing.key.starts_at,
+            Some(firing) => {
+                alert.starts_at = firing.key.starts_at;
+                // An end does not know the reason any more, and may be the only message.
+                if status == Status::Resolved && own_alert.description.is_some() {
+                    let summary = firing.annotations.get("summary").unwrap_or_default();
+                    let texts = &mut alert.annotations;
+                    texts.insert("summary".to_owned(), summary.to_owned());
+                }
+            }
             None if status == Status::Resolved => return,
             None => {}
         }
@@ -302,33 +309,25 @@ impl State {
         }
     }
 
-    /// A webhook about a new group was refused, because the table of groups is full.
+    /// New alerts were refused, because there is no room for them.
     pub(crate) fn report_full_table(&mut self, context: &mut Context<'_>) {
         self.table_full = true;
         let reason = format!(
-            "a new group was refused, because {} are open; the sender tries again",
+            "new alerts were refused, because {} groups fill the router; the sender tries again",
             self.groups.len()
         );
         context.log.record(DecisionKind::Dropped, reason);
-        self.receive_own_alert(
-            context,
-            &table_full(context.policy.bounds.groups),
-            Status::Firing,
-        );
+        self.receive_own_alert(context, &table_full(), Status::Firing);
     }
 
     /// Ends the alert about the full table if there is room again.
     pub(super) fn end_full_table(&mut self, context: &mut Context<'_>) {
-        if self.table_full && self.has_room_for_group(context.policy) {
+        if self.table_full && self.has_room_again(context.policy) {
             self.table_full = false;
             context
                 .log
                 .record(DecisionKind::Closed, "there is room for new groups again");
-            self.receive_own_alert(
-                context,
-                &table_full(context.policy.bounds.groups),
-                Status::Resolved,
-            );
+            self.receive_own_alert(context, &table_full(), Status::Resolved);
         }
     }
 
@@ -439,6 +438,9 @@ impl State {
     pub(crate) fn resume(&mut self, context: &mut Context<'_>, target: &TargetName) {
         if let Some(target_state) = self.target_states.get_mut(target) {
             target_state.not_before = context.at;
+            target_state.recovered_at = Some(context.at);
+            target_state.consecutive_failures = 0;
+            self.rebuild_index(context.policy);
         }
         self.end_stopped_target(context, target, "it answers again");
     }

@@ -15,6 +15,8 @@ const MAX_SENDERS: usize = 64;
 /// The most finished groups that are stored. They are needed to recognise late copies and repeated
 /// firings.
 const MAX_FINISHED: usize = 1000;
+/// The most bytes of them. Each may have a history of thousands of firings.
+const MAX_FINISHED_BYTES: usize = 4 << 20;
 
 impl State {
     /// Rebuilds the index after a restart or a change of the policy.
@@ -53,6 +55,9 @@ impl State {
         self.groups.insert(id, group);
         if finished && self.index.finished.len() > MAX_FINISHED {
             self.remove_oldest_finished();
+        }
+        if finished && self.groups.finished_bytes() > MAX_FINISHED_BYTES {
+            self.remove_largest_finished();
         }
     }
 
@@ -127,6 +132,17 @@ impl State {
 
     fn remove_oldest_finished(&mut self) {
         if let Some(id) = self.oldest_finished().cloned() {
+            self.remove(&id);
+        }
+    }
+
+    fn remove_largest_finished(&mut self) {
+        let finished = self.index.finished.iter();
+        let largest = finished
+            .filter_map(|(_, id)| self.groups.get_key_value(id))
+            .filter(|(_, group)| group.alerts.is_empty() && !group.is_own())
+            .max_by_key(|(_, group)| group.bytes());
+        if let Some(id) = largest.map(|(id, _)| id.clone()) {
             self.remove(&id);
         }
     }

@@ -9,16 +9,16 @@ use super::resolution::by_webhook::{Reader, Reading};
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId, hash};
-use crate::policy::{Policy, Severity};
+use crate::policy::Policy;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, OWN_SENDER, State};
 use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
 /// The alert that always fires, to show that alerts are delivered.
-const WATCHDOG: &str = "Watchdog";
+pub(crate) const WATCHDOG: &str = "Watchdog";
 /// An alert that only inhibits others inside Alertmanager.
-const INFO_INHIBITOR: &str = "InfoInhibitor";
+pub(crate) const INFO_INHIBITOR: &str = "InfoInhibitor";
 /// The beginning of the group key of a webhook that the router has made from Alertmanager's API.
 /// Its receiver may be a guess.
 const FROM_API: &str = "api:";
@@ -221,11 +221,6 @@ impl State {
         if group.open {
             group.maintenance_until = self.maintenance_until(&group, context.policy, at);
         }
-        if group.firing().any(|alert| {
-            alert.severity == Severity::Critical && alert.fired_revision > revision_before
-        }) {
-            self.retry_stopped_targets(&group, at);
-        }
         let needs_review =
             group.review_at.is_some() || group.firing().any(|alert| alert.doubt().is_some());
         let unknown = group.unknown().count();
@@ -244,11 +239,26 @@ impl State {
     }
 
     /// Whether the group of a webhook is known, or there is room for a new one.
-    pub(crate) fn has_room(&self, sender: &str, webhook: &Webhook, policy: &Policy) -> bool {
+    pub(crate) fn has_place(&self, sender: &str, webhook: &Webhook, policy: &Policy) -> bool {
         self.has_room_for_group(policy)
             || self
                 .known_group(sender, webhook, &webhook.alerts.iter().collect::<Vec<_>>())
                 .is_some()
+    }
+
+    /// The group with the key of a webhook.
+    pub(crate) fn group_by_key(&self, sender: &str, webhook: &Webhook) -> Option<&Group> {
+        Some(self.group_or_alias(&group_id(sender, webhook))?.1)
+    }
+
+    /// The groups in which the alerts of a webhook may be known.
+    pub(crate) fn groups_like(&self, sender: &str, webhook: &Webhook) -> Vec<&Group> {
+        self.index
+            .similar(sender, &webhook.receiver, &webhook.group_labels)
+            .take(MAX_COMPARED)
+            .filter_map(|id| self.groups.get(id))
+            .chain(self.group_by_key(sender, webhook))
+            .collect()
     }
 
     /// The id of the webhook's group. If the sender's routes were edited, a known group has a new

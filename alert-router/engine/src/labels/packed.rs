@@ -5,6 +5,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::webhook::Labels;
 
+/// What a label takes besides its text.
+const PAIR_BYTES: usize = size_of::<(u32, u32)>();
+
 /// Labels or annotations, in the order in which they were added.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct PackedLabels {
@@ -41,6 +44,11 @@ impl PackedLabels {
                 self.slice(*name_end, *value_end),
             )
         })
+    }
+
+    /// The bytes that they take.
+    pub(crate) fn bytes(&self) -> usize {
+        self.text.len() + PAIR_BYTES * self.ends.len()
     }
 
     /// The labels as a map, for the routes.
@@ -83,6 +91,13 @@ impl<'de> Deserialize<'de> for PackedLabels {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         Ok(Self::from(&Labels::deserialize(deserializer)?))
     }
+}
+
+/// The bytes that a map of labels takes once it is packed.
+pub(crate) fn packed_bytes(labels: &Labels) -> usize {
+    pairs(labels)
+        .map(|(name, value)| PAIR_BYTES + name.len() + value.len())
+        .sum()
 }
 
 /// A map of these names and values.

@@ -114,7 +114,7 @@ impl Policy {
 
     /// Whether a person hears the messages of a target. Only then is a partner's target of this
     /// name the same: a silent one is a page of each router.
-    pub(crate) fn is_audible(&self, target: &TargetName) -> bool {
+    pub fn is_audible(&self, target: &TargetName) -> bool {
         self.targets
             .get(target)
             .is_some_and(|target| !target.silent)
@@ -171,6 +171,8 @@ pub struct Mentions {
 /// Limits of the state. Alerts and groups that exceed them are counted and reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
+    /// Bytes of all open alerts and their groups.
+    pub bytes: usize,
     /// Groups, open or recently closed.
     pub groups: usize,
     /// Alerts of one group. If there are more, the most severe ones are kept.
@@ -182,6 +184,7 @@ pub struct Bounds {
 impl Default for Bounds {
     fn default() -> Self {
         Self {
+            bytes: 18 << 20,
             groups: 4096,
             alerts: 2000,
             timeline: 64,

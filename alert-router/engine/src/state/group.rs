@@ -9,12 +9,16 @@ use super::firing::History;
 use super::{DeliveryState, OWN_SENDER, TrackedAlert};
 use crate::ending::Ending;
 use crate::event::Suppression;
+use crate::labels::packed::packed_bytes;
 use crate::names::{AlertKey, DeliveryId, TargetName};
 use crate::partner_news::End;
 use crate::policy::{PARTNER_DOWN, Policy, QuietHours, Severity};
 use crate::reaction::WatchedMessage;
 use crate::time::Timestamp;
-use crate::webhook::Labels;
+use crate::webhook::{Labels, Webhook};
+
+/// What a group takes besides its texts, alerts and history.
+pub(crate) const GROUP_BYTES: usize = 2048;
 
 /// A group of alerts as its sender formed it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -140,6 +144,24 @@ pub(crate) struct TimelineEntry {
 const MAX_ENTRY_TEXT: usize = 80;
 
 impl Group {
+    /// What it counts for in the budget.
+    pub(crate) fn bytes(&self) -> usize {
+        GROUP_BYTES
+            + self.receiver.len()
+            + self.external_url.len()
+            + packed_bytes(&self.labels)
+            + size_of_val(self.history.0.as_slice())
+            + self.alerts.iter().map(TrackedAlert::bytes).sum::<usize>()
+    }
+
+    /// The same of the group that a webhook opens, without its alerts.
+    pub(crate) fn bytes_of_new(webhook: &Webhook) -> usize {
+        GROUP_BYTES
+            + webhook.receiver.len()
+            + webhook.external_url.len()
+            + packed_bytes(&webhook.group_labels)
+    }
+
     /// The alerts that fire, according to the sender.
     pub(crate) fn firing(&self) -> impl Iterator<Item = &TrackedAlert> {
         self.alerts.iter().filter(|alert| alert.firing)

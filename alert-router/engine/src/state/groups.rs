@@ -11,45 +11,72 @@ use crate::names::GroupId;
 
 /// The methods are those of a map.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Groups(BTreeMap<GroupId, Arc<Group>>);
+pub(crate) struct Groups {
+    by_id: BTreeMap<GroupId, Arc<Group>>,
+    open_bytes: usize,
+    finished_bytes: usize,
+}
 
 impl Groups {
+    /// The bytes of the groups that still have their alerts.
+    pub(crate) fn open_bytes(&self) -> usize {
+        self.open_bytes
+    }
+
+    /// The bytes of the others, of which only the history is left.
+    pub(crate) fn finished_bytes(&self) -> usize {
+        self.finished_bytes
+    }
+
     pub(crate) fn len(&self) -> usize {
-        self.0.len()
+        self.by_id.len()
     }
 
     pub(crate) fn contains_key(&self, id: &GroupId) -> bool {
-        self.0.contains_key(id)
+        self.by_id.contains_key(id)
     }
 
     pub(crate) fn get(&self, id: &GroupId) -> Option<&Group> {
-        self.0.get(id).map(Arc::as_ref)
+        self.by_id.get(id).map(Arc::as_ref)
     }
 
     pub(crate) fn get_key_value(&self, id: &GroupId) -> Option<(&GroupId, &Group)> {
-        self.0
+        self.by_id
             .get_key_value(id)
             .map(|(id, group)| (id, group.as_ref()))
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
-        self.0.iter().map(|(id, group)| (id, group.as_ref()))
+        self.by_id.iter().map(|(id, group)| (id, group.as_ref()))
     }
 
     pub(crate) fn values(&self) -> impl Iterator<Item = &Group> {
-        self.0.values().map(Arc::as_ref)
+        self.by_id.values().map(Arc::as_ref)
     }
 
+    /// Not for changes of [`Group::bytes`].
     pub(crate) fn values_mut(&mut self) -> impl Iterator<Item = &mut Group> {
-        self.0.values_mut().map(Arc::make_mut)
+        self.by_id.values_mut().map(Arc::make_mut)
     }
 
     pub(crate) fn insert(&mut self, id: GroupId, group: Group) {
-        self.0.insert(id, Arc::new(group));
+        self.remove(&id);
+        *self.bytes_like(&group) += group.bytes();
+        self.by_id.insert(id, Arc::new(group));
     }
 
     pub(crate) fn remove(&mut self, id: &GroupId) -> Option<Group> {
-        self.0.remove(id).map(Arc::unwrap_or_clone)
+        let group = self.by_id.remove(id)?;
+        *self.bytes_like(&group) -= group.bytes();
+        Some(Arc::unwrap_or_clone(group))
+    }
+
+    fn bytes_like(&mut self, group: &Group) -> &mut usize {
+        if group.alerts.is_empty() {
+            &mut self.finished_bytes
+        } else {
+            &mut self.open_bytes
+        }
     }
 }
 
@@ -61,12 +88,10 @@ impl Serialize for Groups {
 
 impl<'de> Deserialize<'de> for Groups {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let groups = BTreeMap::<GroupId, Group>::deserialize(deserializer)?;
-        Ok(Self(
-            groups
-                .into_iter()
-                .map(|(id, group)| (id, Arc::new(group)))
-                .collect(),
-        ))
+        let mut groups = Self::default();
+        for (id, group) in BTreeMap::<GroupId, Group>::deserialize(deserializer)? {
+            groups.insert(id, group);
+        }
+        Ok(groups)
     }
 }

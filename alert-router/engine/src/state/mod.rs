@@ -68,7 +68,7 @@ pub(crate) struct State {
     /// When the router was last started or configured.
     #[serde(default)]
     pub(crate) started_at: Timestamp,
-    /// A new group was refused because the table is full, and there has been no room since.
+    /// New alerts were refused for lack of room, and there has been no room since.
     pub(crate) table_full: bool,
     /// Alerts can be unknown. Not so while the events of a release that believed every end are
     /// replayed.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::certainty::{Certainty, UNKNOWN_AFTER};
 use super::subject::SUBJECTS;
-use crate::labels::packed::{PackedLabels, pairs};
+use crate::labels::packed::{PackedLabels, packed_bytes, pairs};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::Severity;
 use crate::time::Timestamp;
@@ -29,6 +29,9 @@ const STORED_ANNOTATIONS: [&str; 12] = [
     SUBJECTS,
     "summary",
 ];
+
+/// What an alert takes besides its texts: itself, its allocations and its entries in indexes.
+const ALERT_BYTES: usize = 640;
 
 /// One firing of one alert. If the same alert fires again with a later start, that is another
 /// `TrackedAlert`.
@@ -147,6 +150,18 @@ impl TrackedAlert {
         };
         tracked.update(alert);
         tracked
+    }
+
+    /// What it counts for in the budget.
+    pub(crate) fn bytes(&self) -> usize {
+        ALERT_BYTES
+            + self.key.fingerprint.len()
+            + self.labels.bytes()
+            + self.annotations.bytes()
+            + self.generator_url.len()
+            + self.dashboard_url.len()
+            + self.silence_url.len()
+            + self.value.len()
     }
 
     /// The reference to it as an alert of this group.
@@ -287,6 +302,18 @@ impl TrackedAlert {
             self.received_at
         }
     }
+}
+
+/// The most that an alert will count for, found without a copy of it.
+pub(crate) fn most_bytes(alert: &Alert) -> usize {
+    ALERT_BYTES
+        + alert.fingerprint.len()
+        + packed_bytes(&alert.labels)
+        + packed_bytes(&alert.annotations)
+        + alert.generator_url.len()
+        + alert.dashboard_url.len()
+        + alert.silence_url.len()
+        + alert.value.len()
 }
 
 /// The key of the firing that a webhook reports.

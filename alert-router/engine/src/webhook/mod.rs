@@ -4,10 +4,11 @@
 //! bytes' shape stays in `wire`. Nothing is judged here: what an alert means for a person is the
 //! state's business.
 //!
-//! `most_severe` keeps the worst alerts of a webhook that has too many, and `evidence` reads the
-//! annotation of that name.
+//! `most_severe` keeps the worst alerts of a webhook that has too many, `body` writes one again
+//! with fewer, and `evidence` reads the annotation of that name.
 
 mod alert;
+pub(crate) mod body;
 pub(crate) mod evidence;
 pub(crate) mod grafana;
 mod most_severe;

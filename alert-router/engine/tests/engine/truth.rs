@@ -242,17 +242,18 @@ fn a_full_table_refuses_new_groups_until_one_is_over_and_told_and_says_so() {
     world.deliver_all(&discord());
     world.deliver_all(&mail());
     let (known, new) = (hook("a", &[critical("a")]), hook("d", &[critical("d")]));
-    assert!(world.engine.has_room("am", &known) && !world.engine.has_room("am", &new));
+    assert!(world.engine.room_for("am", &known, 0).is_some());
+    assert!(world.engine.room_for("am", &new, 0).is_none());
     world.apply(&Event::TableFull);
     let notification = world.deliver_next(&discord());
     assert_eq!(
         world.line(&notification),
-        "🔴 alert router is full: 3 groups of alerts fire, new ones wait in Alertmanager"
+        "🔴 alert router is full: too many alerts fire, new ones wait in Alertmanager"
     );
     world.wait(60).receive(hook("a", &[over(&critical("a"))]));
     world.deliver_all(&discord());
     world.deliver_all(&mail());
-    assert!(world.engine.has_room("am", &new) && world.engine.is_full());
+    assert!(world.engine.room_for("am", &new, 0).is_some() && world.engine.is_full());
     assert!(world.engine.wake_at().is_some_and(|at| at <= world.now));
     world.apply(&Event::Clock);
     assert!(!world.engine.is_full());

@@ -85,6 +85,9 @@ impl Prometheus {
         let mut responses = Vec::new();
         for query in queries() {
             responses.push(api::prometheus::query(&self.api, &query).await?);
+            if responses.iter().map(Vec::len).sum::<usize>() > api::prometheus::MOST_SERIES {
+                return Err("too many series".to_owned());
+            }
         }
         let (tiles, has_rules) = tiles(&responses);
         let problem = (!has_rules).then(|| NO_RULES.to_owned());

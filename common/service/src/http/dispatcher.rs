@@ -21,6 +21,8 @@ use super::{builtin, prefix};
 const DISCARD_BYTES: usize = 1024 * 1024;
 /// How much of a body that is too large is read for [`Route::oversized`].
 const BEGINNING_BYTES: usize = 64 * 1024;
+/// How much of a body is read for [`Route::end_of_body`].
+const LONGEST_LOG_BYTES: usize = 64 * 1024 * 1024;
 /// A body up to this size is read at once, however many others are.
 const SMALL_BYTES: u64 = 64 * 1024;
 const DISCARD_DEADLINE: Duration = Duration::from_secs(1);
@@ -180,20 +182,13 @@ impl Dispatcher {
         Err(Answer::text(405, text).with(header::ALLOW, allowed))
     }
 
-    async fn handle(&self, route: &Route, head: Head, body: Incoming) -> Outcome {
+    async fn handle(&self, route: &Route, head: Head, mut body: Incoming) -> Outcome {
         if let Some(Err(answer)) = route.guard.as_ref().map(|guard| guard(&head)) {
             return refuse(answer, body);
         }
         if !route.reads_body {
-            let answer = self
-                .call(
-                    route,
-                    Request {
-                        head,
-                        body: Bytes::new(),
-                    },
-                )
-                .await;
+            let end = end_of(route, &mut body).await;
+            let answer = self.call(route, Request { head, body: end }).await;
             return refuse(answer, body);
         }
         let Ok(_room) = tokio::time::timeout(route.body_deadline, room_for(route, &body)).await
@@ -252,9 +247,17 @@ async fn read_body(route: &Route, head: &Head, mut body: Incoming) -> Result<Byt
         report_oversized(route, head, beginning.unwrap_or_default());
         return Err(refuse(oversized(), body));
     }
-    let whole = Limited::new(body, route.body_limit).collect();
+    // Into one buffer, so that a large body is not in memory twice.
+    let whole = async {
+        let mut bytes = Vec::with_capacity(usize::try_from(body.size_hint().lower()).unwrap_or(0));
+        let mut body = Limited::new(body, route.body_limit);
+        while let Some(frame) = body.frame().await {
+            bytes.extend_from_slice(&frame?.into_data().unwrap_or_default());
+        }
+        Ok::<_, Box<dyn std::error::Error + Send + Sync>>(bytes)
+    };
     match tokio::time::timeout(route.body_deadline, whole).await {
-        Ok(Ok(body)) => Ok(body.to_bytes()),
+        Ok(Ok(body)) => Ok(body.into()),
         Ok(Err(error)) if error.is::<LengthLimitError>() => {
             report_oversized(route, head, Bytes::new());
             Err(Outcome {
@@ -292,6 +295,27 @@ async fn beginning(body: &mut Incoming) -> Bytes {
         bytes.extend_from_slice(&data[..data.len().min(BEGINNING_BYTES - bytes.len())]);
     }
     bytes.into()
+}
+
+/// The last bytes of a body, if the route wants them.
+async fn end_of(route: &Route, body: &mut Incoming) -> Bytes {
+    if route.end_bytes == 0 {
+        return Bytes::new();
+    }
+
+    let (mut end, mut count) = (Vec::new(), 0);
+    let read = async {
+        while count < LONGEST_LOG_BYTES
+            && let Some(Ok(frame)) = body.frame().await
+        {
+            let data = frame.into_data().unwrap_or_default();
+            count += data.len();
+            end.extend_from_slice(&data[data.len().saturating_sub(route.end_bytes)..]);
+            end.drain(..end.len().saturating_sub(route.end_bytes));
+        }
+    };
+    let _ = tokio::time::timeout(route.body_deadline, read).await;
+    end.into()
 }
 
 /// A response without the body of the request, which is read and discarded.

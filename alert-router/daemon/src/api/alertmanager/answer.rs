@@ -5,7 +5,8 @@
 use std::collections::BTreeMap;
 
 use gjallarhorn_engine::{Engine, Labels, Severity, Suppression, Timestamp};
-use serde::{Deserialize, Deserializer, de};
+use serde::{Deserialize, Deserializer, Serialize, de};
+use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 
 /// The longest evidence that is read, in bytes.
@@ -251,6 +252,13 @@ impl Answer {
     }
 }
 
+#[derive(Serialize)]
+struct Webhook {
+    #[serde(flatten)]
+    head: Value,
+    alerts: Vec<Box<RawValue>>,
+}
+
 impl Group {
     /// The group with only some of its alerts.
     pub(crate) fn only(&self, is_wanted: impl FnMut(&Alert) -> bool) -> Group {
@@ -260,18 +268,19 @@ impl Group {
     }
 
     /// The webhook that Alertmanager sends about this group.
-    pub(crate) fn webhook(&self) -> Value {
+    pub(crate) fn webhook(&self) -> String {
         let alert = |alert: &Alert| {
             json!({"status": "firing", "fingerprint": alert.fingerprint, "labels": alert.labels, "annotations": alert.annotations,
                    "startsAt": alert.starts_at, "generatorURL": alert.generator_url})
         };
-        let alerts: Vec<Value> = self
-            .alerts
-            .iter()
-            .filter(|alert| alert.is_sent())
-            .map(alert)
+        // One alert at a time: as a `Value` it takes several times its text.
+        let sent = self.alerts.iter().filter(|alert| alert.is_sent());
+        let alerts: Vec<_> = sent
+            .filter_map(|one| to_raw_value(&alert(one)).ok())
             .collect();
-        json!({"version": "4", "groupKey": format!("api:{}", self.labels), "status": "firing", "receiver": self.receiver.name,
-               "groupLabels": self.labels, "alerts": alerts})
+
+        let head = json!({"version": "4", "groupKey": format!("api:{}", self.labels), "status": "firing",
+                          "receiver": self.receiver.name, "groupLabels": self.labels});
+        serde_json::to_string(&Webhook { head, alerts }).unwrap_or_default()
     }
 }

@@ -10,7 +10,7 @@ use anyhow::{Context as _, Result, anyhow, bail};
 use gjallarhorn_client::{Response, Settings};
 use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
@@ -26,7 +26,9 @@ pub use silences::Standing;
 /// A part of the name that `setup` and the chart give the receiver.
 pub const USUAL_RECEIVER: &str = "gjallarhorn";
 /// The largest answer.
-const LIMIT_BYTES: usize = 16 << 20;
+const LIMIT_BYTES: usize = 4 << 20;
+/// The most alerts in it. Each takes 3 KiB while it is compared, however short it is.
+const MOST_ALERTS: usize = 5_000;
 /// How long a person waits for the second Alertmanager of a pair, once the first has answered.
 const WAIT_FOR_COPY: Duration = Duration::from_millis(500);
 /// The same for an Alertmanager that may have other alerts.
@@ -306,7 +308,19 @@ impl Alertmanagers {
 }
 
 async fn get<T: DeserializeOwned>(server: &Api, path: &str) -> Result<T> {
+    #[derive(Deserialize)]
+    struct Counted {
+        alerts: Vec<IgnoredAny>,
+    }
+
     let response = accepted(server.get(path).await?)?;
+    if path == GROUPS
+        && let Ok(groups) = serde_json::from_slice::<Vec<Counted>>(&response.body)
+        && groups.iter().map(|group| group.alerts.len()).sum::<usize>() > MOST_ALERTS
+    {
+        bail!("Alertmanager has more than {MOST_ALERTS} alerts");
+    }
+
     serde_json::from_slice(&response.body)
         .with_context(|| format!("read the answer of {}{path}", server.url()))
 }

@@ -10,12 +10,12 @@
 //! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only
 //! if the API has listed it, or another alert of the same sender with the same `externalURL`.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
 use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppression, Timestamp};
 use gjallarhorn_text::words::without_amounts;
-use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::api::alertmanager::{Alert, Answer, Group, USUAL_RECEIVER};
@@ -74,7 +74,7 @@ pub(crate) struct Differences {
     /// Groups that are sent no longer, or again.
     pub suppressed: Vec<(GroupId, Option<Suppression>)>,
     /// The bodies of webhooks that Alertmanager should have sent.
-    pub unsent: Vec<Value>,
+    pub unsent: Vec<String>,
     /// Alerts that are listed for the first time, or again after they were gone.
     pub listed: Vec<AlertKey>,
     /// Watchdog alerts whose evidence does not arrive as a webhook.
@@ -113,7 +113,7 @@ impl Comparison {
             let own: Vec<&Group> = owners
                 .iter()
                 .filter(|(owner, _)| *owner == index)
-                .map(|(_, group)| group)
+                .map(|(_, group)| group.as_ref())
                 .collect();
             let mut wanted = self
                 .senders
@@ -144,22 +144,22 @@ impl Comparison {
     }
 
     /// The groups that Alertmanager should send to this router, each with the index of its sender.
-    fn owners(&self, senders: &[Sender], answer: &Answer) -> Vec<(usize, Group)> {
+    fn owners<'a>(&self, senders: &[Sender], answer: &'a Answer) -> Vec<(usize, Cow<'a, Group>)> {
         let is_alertmanager = |sender: &Sender| {
             self.senders
                 .get(&sender.name)
                 .is_some_and(|known| known.is_alertmanager)
         };
-        let owner = |group: &Group| {
+        let owner = |group: &'a Group| {
             let claiming = senders
                 .iter()
                 .enumerate()
                 .filter(|(_, sender)| sender.receivers.contains(&group.receiver.name));
             claiming
                 .min_by_key(|(_, sender)| !is_alertmanager(sender))
-                .map(|(index, _)| (index, group.clone()))
+                .map(|(index, _)| (index, Cow::Borrowed(group)))
         };
-        let owned: Vec<(usize, Group)> = answer.groups.iter().filter_map(owner).collect();
+        let owned: Vec<_> = answer.groups.iter().filter_map(owner).collect();
         if !owned.is_empty() {
             return if answer.may_mute_unseen() {
                 Vec::new()
@@ -173,7 +173,7 @@ impl Comparison {
             .groups
             .iter()
             .filter(|group| group.receiver.name.to_lowercase().contains(USUAL_RECEIVER));
-        let usual: Vec<(usize, Group)> = usual.map(|group| (0, group.clone())).collect();
+        let usual: Vec<_> = usual.map(|group| (0, Cow::Borrowed(group))).collect();
         let mut receivers = senders.iter().flat_map(|sender| &sender.receivers);
         if !usual.is_empty() || receivers.any(|name| !name.is_empty() && name != TEST_RECEIVER) {
             return usual;
@@ -185,9 +185,9 @@ impl Comparison {
             .map(|group| {
                 (
                     0,
-                    group.only(|alert| {
+                    Cow::Owned(group.only(|alert| {
                         alert.is_critical() && seen.insert(alert.fingerprint.clone())
-                    }),
+                    })),
                 )
             })
             .collect()

@@ -44,6 +44,7 @@ pub(crate) fn start(
                     let now = endpoint.shared.clock.now();
                     let senders = senders(&endpoint.shared.engine(), &answer, now);
                     let differences = comparison.compare(Instant::now(), &senders, &answer);
+                    drop(answer);
                     for (sender, differences) in senders.iter().zip(differences) {
                         correct(&endpoint, &sender.name, differences).await;
                     }
@@ -133,9 +134,14 @@ async fn correct(endpoint: &WebhookEndpoint, sender: &str, differences: Differen
     for event in events {
         let _ = endpoint.events.apply(event).await;
     }
+    if !unsent.is_empty() {
+        info!(
+            groups = unsent.len(),
+            "Alertmanager has alerts that it never sent"
+        );
+    }
     for webhook in unsent {
-        info!(group = %webhook["groupLabels"], "Alertmanager has alerts that it never sent");
-        let _ = endpoint.accept(sender, webhook.to_string().into()).await;
+        let _ = endpoint.accept(sender, webhook.into()).await;
     }
 }
 

@@ -116,15 +116,15 @@ fn an_alert_that_was_never_sent_becomes_a_webhook() {
     };
     assert_eq!(
         unsent(0, "router", "Watchdog Pool Disk -Scrub"),
-        Vec::<Value>::new()
+        Vec::<String>::new()
     );
     assert_eq!(
         unsent(5, "router", "Watchdog Pool Disk -Scrub"),
-        Vec::<Value>::new()
+        Vec::<String>::new()
     );
     let webhooks = unsent(7, "router", "Watchdog Pool Disk -Scrub");
     let webhook = gjallarhorn_engine::parse(
-        webhooks[0].to_string().as_bytes(),
+        webhooks[0].as_bytes(),
         &gjallarhorn_engine::Limits::default(),
     )
     .unwrap();
@@ -134,7 +134,7 @@ fn an_alert_that_was_never_sent_becomes_a_webhook() {
         .map(|alert| alert.labels["alertname"].as_str())
         .collect();
     assert_eq!((webhooks.len(), names), (1, vec!["Pool", "Disk"]));
-    assert_eq!(unsent(8, "mail", "Watchdog Disk"), Vec::<Value>::new());
+    assert_eq!(unsent(8, "mail", "Watchdog Disk"), Vec::<String>::new());
 }
 
 #[test]
@@ -199,8 +199,11 @@ fn after(minutes: u64, senders: &[Sender], answer: &Answer) -> Vec<Differences> 
 /// The names of the alerts in the webhooks of each sender.
 fn unsent(senders: &[Sender], answer: &Answer) -> Vec<String> {
     let names = |differences: Differences| {
-        let alerts = differences
-            .unsent
+        let webhooks = differences.unsent.iter();
+        let webhooks: Vec<Value> = webhooks
+            .map(|text| serde_json::from_str(text).unwrap())
+            .collect();
+        let alerts = webhooks
             .iter()
             .flat_map(|webhook| webhook["alerts"].as_array().unwrap());
         alerts

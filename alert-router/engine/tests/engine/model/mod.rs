@@ -282,7 +282,7 @@ impl Model {
     }
 
     fn receive(&mut self, webhook: gjallarhorn_engine::Webhook) {
-        if !self.journal.engine.has_room("am", &webhook) {
+        if self.journal.engine.room_for("am", &webhook, 0).is_none() {
             return self.apply(&Event::TableFull);
         }
         self.deliveries += 1;
