@@ -40,6 +40,8 @@ pub struct Shared {
     pub arrivals: Arrivals,
     /// Whether the journal can be written.
     journal: Mutex<JournalState>,
+    /// How the last heartbeat ended that was not withheld.
+    heartbeat: Mutex<Option<Result<(), String>>>,
     /// What the pages show of the configuration.
     site: Mutex<SiteSettings>,
     /// The targets of the weekly report. A reload can change them.
@@ -107,6 +109,7 @@ impl Shared {
             previews,
             arrivals,
             journal,
+            heartbeat: Mutex::default(),
             site,
             weekly_report,
             rate_limits: Mutex::default(),
@@ -194,6 +197,11 @@ impl Shared {
             .status(target, self.clock.now())
             .is_some_and(|status| status.stopped);
         !(is_busy || is_stopped || must_ask_first || is_left_to_primary)
+    }
+
+    /// How the last heartbeat ended that was not withheld; `None` before the first.
+    pub fn heartbeat(&self) -> MutexGuard<'_, Option<Result<(), String>>> {
+        lock(&self.heartbeat)
     }
 
     /// The targets of the weekly report.

@@ -69,6 +69,8 @@ fn a_refused_recipient_is_reported_on_discord_and_tried_again_after_a_reload() -
             .need("gjallarhorn_router_target_up", &["target=\"inbox\""])?,
         0.0
     );
+    let delivers = router.page()?.need("gjallarhorn_router_delivery_up", &[])?;
+    assert_eq!(delivers, 1.0, "Discord works");
 
     router.program("reload")?.run(DEFAULT_TIMEOUT)?;
     let waited = until("the mail", DEFAULT_TIMEOUT, || {

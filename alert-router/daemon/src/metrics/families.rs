@@ -40,9 +40,11 @@ gjallarhorn_metrics::families! {
     pub OLDEST_UNDELIVERED = gauge "gjallarhorn_router_oldest_undelivered_seconds" Seconds [target];
     /// Notifications that wait to be sent.
     pub QUEUE_DEPTH = gauge "gjallarhorn_router_queue_depth" None [target];
-    /// Whether the target accepts messages (1), or was stopped because it is gone or its secret is
-    /// wrong (0).
+    /// Whether the target accepts messages (1), or was stopped because it refuses them (0).
     pub TARGET_UP = gauge "gjallarhorn_router_target_up" None [target];
+    /// Whether a target that a person hears takes messages (1), or each is stopped or has failed
+    /// for five minutes (0); absent without such a target.
+    pub DELIVERY_UP = gauge "gjallarhorn_router_delivery_up" None [];
     /// Failed attempts since the last successful one.
     pub TARGET_FAILURES = gauge "gjallarhorn_router_target_consecutive_failures" None [target];
     /// When a target last accepted a message, in seconds since 1970 UTC.
@@ -66,6 +68,8 @@ gjallarhorn_metrics::families! {
     pub JOURNAL_ERRORS = counter "gjallarhorn_router_journal_errors_total" None [reason: JournalError::WORDS];
     /// Heartbeat requests to the configured URL, by result.
     pub HEARTBEATS = counter "gjallarhorn_router_heartbeats_total" None [result: &["ok", "failed", "withheld"]];
+    /// Whether the last heartbeat sent has arrived (1) or not (0); absent before the first.
+    pub HEARTBEAT_UP = gauge "gjallarhorn_router_heartbeat_up" None [];
     /// Whether the partner has answered the last question (1) or not (0); absent without a partner.
     pub PARTNER_UP = gauge "gjallarhorn_router_partner_up" None [];
 }

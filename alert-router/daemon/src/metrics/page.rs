@@ -27,9 +27,16 @@ pub(crate) fn page(shared: &Arc<Shared>, health: &Health) -> String {
     );
     let answers = shared.partner().is_up();
     page.push_some(&families::PARTNER_UP, [], answers);
+    let has_arrived = shared.heartbeat().as_ref().map(Result::is_ok);
+    page.push_some(&families::HEARTBEAT_UP, [], has_arrived);
+    let mut delivers = None;
     for (name, status) in shared.targets() {
         target(shared, &mut page, &name, &status);
+        if shared.engine().policy().is_audible(&name) {
+            delivers = delivers.max(Some(!status.takes_nothing(shared.clock.now())));
+        }
     }
+    page.push_some(&families::DELIVERY_UP, [], delivers);
     let mut text = String::new();
     encode(families::TABLE, &[&page.finish()], &mut text);
     health.write(Reading::now(), &mut text);

@@ -16,8 +16,8 @@ use crate::config::{Config, Heartbeat};
 use crate::secrets::Credentials;
 use crate::shared::Shared;
 
-/// The longest time that a notification may wait.
-const TOO_OLD: Duration = Duration::from_secs(300);
+/// A heartbeat that has failed is repeated after this time at the latest.
+const AGAIN: Duration = Duration::from_secs(60);
 
 /// Starts the heartbeats, if they are configured.
 ///
@@ -29,6 +29,7 @@ pub(crate) fn spawn(
     credentials: &Credentials,
     tasks: &mut JoinSet<()>,
 ) -> Result<()> {
+    *shared.heartbeat() = None;
     let Some(heartbeat) = config.heartbeat.clone() else {
         return Ok(());
     };
@@ -40,21 +41,23 @@ pub(crate) fn spawn(
         let mut ticks = tokio::time::interval(heartbeat.every.get());
         loop {
             ticks.tick().await;
-            let result = match (ill(&shared), secrets.get(&heartbeat.url_file)) {
-                (None, Some(url)) => match send(&client, &url).await {
-                    Ok(()) => "ok",
-                    Err(reason) => {
-                        warn!(reason, "heartbeat failed");
-                        "failed"
-                    }
-                },
-                (Some(reason), _) => {
-                    warn!(reason, "heartbeat withheld");
-                    "withheld"
-                }
-                (None, None) => "failed",
+            if let Some(reason) = ill(&shared) {
+                warn!(reason, "heartbeat withheld");
+                shared.metrics.heartbeat("withheld");
+                continue;
+            }
+
+            let sent = match secrets.get(&heartbeat.url_file) {
+                Some(url) => send(&client, &url).await,
+                None => Err("its URL was not read".to_owned()),
             };
-            shared.metrics.heartbeat(result);
+            if let Err(reason) = &sent {
+                warn!(reason, "heartbeat failed");
+                ticks.reset_after(AGAIN.min(heartbeat.every.get()));
+            }
+            let word = if sent.is_ok() { "ok" } else { "failed" };
+            *shared.heartbeat() = Some(sent);
+            shared.metrics.heartbeat(word);
         }
     });
     Ok(())
@@ -111,6 +114,10 @@ pub async fn check(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<S
 pub async fn send(client: &Client, url: &Secret) -> Result<(), String> {
     let request = Request::new(Method::GET, url.reveal()).map_err(|error| error.to_string())?;
     match client.send(request).await {
+        // Some versions of healthchecks.io give this answer the status 200.
+        Ok(response) if response.body.starts_with(b"OK (not found)") => {
+            Err("the service does not know this URL".to_owned())
+        }
         Ok(response) if (200..300).contains(&response.status) => Ok(()),
         Ok(response) => Err(format!(
             "the service answered with status {}",
@@ -130,9 +137,7 @@ fn ill(shared: &Shared) -> Option<String> {
     }
     let now = shared.clock.now();
     shared.targets().into_iter().find_map(|(name, status)| {
-        let late = status
-            .oldest
-            .is_some_and(|oldest| now.since(oldest) > TOO_OLD);
-        (status.stopped || late).then(|| format!("messages do not reach the target {name}"))
+        (status.stopped || status.is_late(now))
+            .then(|| format!("messages do not reach the target {name}"))
     })
 }

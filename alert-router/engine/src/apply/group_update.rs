@@ -339,6 +339,7 @@ fn retry_at_once_if_critical(group: &mut Group) {
     if group.firing().any(is_new_critical) {
         for delivery in group.delivery_states.values_mut() {
             delivery.failures.count = 0;
+            delivery.failures.refused_since = None;
             delivery.failures.not_before = Timestamp::default();
         }
     }

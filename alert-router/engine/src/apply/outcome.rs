@@ -86,11 +86,15 @@ impl State {
                 self.postpone(context, notification, reason, true);
                 self.report_failing_target(context, &attempt.target, reason);
             }
-            Outcome::Refused { reason } => self.refused(context, notification, reason),
-            Outcome::Gone { reason } => {
-                self.target_gone(context, &attempt.target, reason);
-                self.update_groups(context.policy, notification, |_, _| {});
+            Outcome::Refused { reason } if notification.can_be_simpler() => {
+                self.simplify(context, notification, reason);
             }
+            // A target may refuse edits and take new messages. One of those may wait behind this.
+            Outcome::Refused { reason } if notification.is_edit() => {
+                self.give_up_refused(context, notification, reason);
+            }
+            Outcome::Refused { reason } => self.refused(context, notification, reason, false),
+            Outcome::Gone { reason } => self.refused(context, notification, reason, true),
             Outcome::MessageGone => self.message_deleted(context, notification),
         }
     }
@@ -211,7 +215,7 @@ impl State {
         }
     }
 
-    pub(super) fn target_gone(
+    pub(super) fn stop_target(
         &mut self,
         context: &mut Context<'_>,
         target: &TargetName,
@@ -219,19 +223,8 @@ impl State {
     ) {
         if let Some(state) = self.target_states.get_mut(target) {
             state.stop_reason = Some(reason.to_owned());
-            state.not_before = context.at.after(retry::STOPPED);
         }
         self.report_stopped_target(context, target, reason);
-    }
-
-    /// Tries the stopped targets of a group soon. One wrong answer of a proxy may have stopped
-    /// them.
-    pub(super) fn retry_stopped_targets(&mut self, group: &Group, at: Timestamp) {
-        for (target, state) in &mut self.target_states {
-            if state.stop_reason.is_some() && group.delivery_states.contains_key(target) {
-                state.not_before = state.not_before.min(at.after(retry::STOPPED_CRITICAL));
-            }
-        }
     }
 
     /// Records a failed attempt. The notification is retried later. If the outcome is `ambiguous`,
@@ -244,10 +237,12 @@ impl State {
         ambiguous: bool,
     ) {
         let target = &notification.attempt.target;
-        let target_up = self
-            .target_states
-            .get(target)
-            .is_some_and(|state| state.consecutive_failures <= 1);
+        let state = self.target_states.get(target);
+        let target_up = state.is_some_and(|state| state.consecutive_failures <= 1);
+        // This message may be the cause, so another one gets the next attempt, if one waits.
+        let its_turn = state
+            .filter(|state| state.consecutive_failures >= retry::SUSPECT)
+            .map(|state| state.not_before.after(retry::PAUSE));
         let decision = if ambiguous {
             DecisionKind::Repeats
         } else {
@@ -260,47 +255,92 @@ impl State {
                 delivery.unknown_seed = Some(notification.seed.clone());
             }
             let failures = &mut delivery.failures;
-            failures.count = failures.count.saturating_add(1);
+            failures.record(context.at, reason);
             failures.while_target_up = failures
                 .while_target_up
                 .saturating_add(u32::from(target_up));
-            failures.last_failed_at = Some(context.at);
-            failures.reason = Some(reason.to_owned());
+            failures.refused_since = None;
             let wait = retry::message_wait(notification.can, failures, &notification.attempt);
-            failures.not_before = context.at.after(wait);
+            failures.not_before = context.at.after(wait).max(its_turn.unwrap_or_default());
             failures.possibly_repeated |= ambiguous && notification.edits.is_none();
         });
     }
 
-    /// The target will never accept this message. Before it is given up, a digest is split into
-    /// single messages, and a main message is reduced to its first line, because one bad character
-    /// must not suppress everything.
-    fn refused(&mut self, context: &mut Context<'_>, notification: &Notification, reason: &str) {
+    /// No single refusal is final: the message is tried for five minutes. If the target has taken
+    /// another one meanwhile, this one is the cause and is given up. Otherwise the target is
+    /// stopped, at once if it `is_gone`, and keeps its messages.
+    fn refused(
+        &mut self,
+        context: &mut Context<'_>,
+        notification: &Notification,
+        reason: &str,
+        is_gone: bool,
+    ) {
+        let (at, policy, target) = (context.at, context.policy, &notification.attempt.target);
+        let Some(state) = self.target_states.get(target) else {
+            return;
+        };
+        // A digest is as new as its newest group.
+        let since = notification.groups.iter().map(|notified| {
+            let group = self.groups.get(&notified.group);
+            let delivery = group.and_then(|group| group.delivery_state(target));
+            delivery.and_then(|delivery| delivery.failures.refused_since)
+        });
+        let since = since.map(|since| since.unwrap_or(at)).max().unwrap_or(at);
+        let is_lasting = at.since(since) >= retry::PATIENCE;
+        let was_stopped = state.stop_reason.is_some();
+        let takes_others = !was_stopped && state.last_delivery_at > Some(since);
+
+        if takes_others && is_lasting && notification.groups.len() == 1 {
+            return self.give_up_refused(context, notification, reason);
+        }
+
+        let stops = !takes_others && (was_stopped || is_gone || is_lasting);
+        if !takes_others {
+            let pause = if stops { None } else { Some(retry::PAUSE) };
+            self.target_failed(at, notification, pause, reason);
+        }
+        if stops {
+            self.stop_target(context, target, reason);
+        }
+
+        record_for_groups(context, notification, DecisionKind::Postponed, reason);
+        let not_before = at.after(retry::refusal_wait(at.since(since), &notification.attempt));
+        self.update_groups(policy, notification, |group, notified| {
+            if notification.announces() {
+                group.fall_back(notified, policy);
+            }
+            let failures = &mut group.delivery_state_mut(target).failures;
+            failures.record(at, reason);
+            failures.refused_since = Some(since);
+            failures.not_before = not_before;
+        });
+    }
+
+    /// A critical alert that no other target accepts is sent again later.
+    fn give_up_refused(
+        &mut self,
+        context: &mut Context<'_>,
+        notification: &Notification,
+        reason: &str,
+    ) {
+        if notification.announces() {
+            let retry_at = context.at.after(retry::REFUSED_CRITICAL);
+            self.update_groups(context.policy, notification, |group, _| {
+                group.retry_refused_at(retry_at);
+            });
+        }
+        let (target, is_edit) = (&notification.attempt.target, notification.is_edit());
+        for notified in &notification.groups {
+            self.dead_letter(context, &notified.group, target, reason, is_edit);
+        }
+    }
+
+    /// A refused digest is split into single messages, and a main message is reduced to its first
+    /// line, because one bad character must not suppress everything.
+    fn simplify(&mut self, context: &mut Context<'_>, notification: &Notification, reason: &str) {
         let target = &notification.attempt.target;
         let is_digest = notification.groups.len() > 1;
-        if !is_digest && (notification.plain || !notification.can.edit) {
-            for notified in &notification.groups {
-                if notification.announces() {
-                    let policy = context.policy;
-                    // The events of a release that did not try again must replay as they ran.
-                    let tries_again = self.knows_unknown;
-                    self.update_group(policy, &notified.group, |group| {
-                        group.fall_back(notified, policy);
-                        if tries_again {
-                            group.retry_refused_at(context.at.after(retry::REFUSED_CRITICAL));
-                        }
-                    });
-                }
-                self.dead_letter(
-                    context,
-                    &notified.group,
-                    target,
-                    reason,
-                    notification.is_edit(),
-                );
-            }
-            return;
-        }
         self.postpone(context, notification, reason, false);
         self.update_groups(context.policy, notification, |group, _| {
             let failures = &mut group.delivery_state_mut(target).failures;
@@ -348,6 +388,14 @@ fn record_for_groups(
     }
 }
 
+impl Failures {
+    fn record(&mut self, at: Timestamp, reason: &str) {
+        self.count = self.count.saturating_add(1);
+        self.last_failed_at = Some(at);
+        self.reason = Some(reason.to_owned());
+    }
+}
+
 impl TargetState {
     /// Records that the target accepted a message; returns whether that ended an outage.
     fn record_success(&mut self, at: Timestamp) -> bool {
@@ -364,7 +412,7 @@ impl TargetState {
 }
 
 impl Group {
-    /// A new message was refused for good. Unless another target has announced it, the fallbacks
+    /// A new message was refused. Unless another target has announced it, the fallbacks
     /// get the rest of the episode.
     fn fall_back(&mut self, refused: &NotifiedGroup, policy: &Policy) {
         let mut heard = self
@@ -443,6 +491,10 @@ impl Group {
 }
 
 impl Notification {
+    fn can_be_simpler(&self) -> bool {
+        self.groups.len() > 1 || (self.can.edit && !self.plain)
+    }
+
     /// Whether it is an edit, or a silent message in the place of one.
     const fn is_edit(&self) -> bool {
         matches!(

@@ -11,24 +11,27 @@ use crate::state::target::Failures;
 /// likely cause. It is then retried less often.
 pub(crate) const SUSPECT: u32 = 3;
 
+/// For how long a message that fails is tried once a minute. After that, another path must tell.
+pub(crate) const PATIENCE: Duration = Duration::from_secs(300);
+
 /// Seconds between retries of a mail. A server with greylisting accepts the same mail after some
-/// minutes. The fifth retry is after half an hour, when a target that still fails is reported.
-const GREYLISTING: [u64; 7] = [30, 120, 300, 600, 750, 2400, 3600];
+/// minutes. One retry is after half an hour, when a target that still fails is reported.
+const GREYLISTING: [u64; 13] = [30, 50, 50, 50, 50, 50, 50, 90, 180, 600, 600, 2400, 3600];
 /// Seconds between retries while a target is unreachable; short, so that critical alerts follow
 /// soon after an outage.
 const UNREACHABLE: [u64; 6] = [1, 2, 4, 8, 16, 30];
 /// Seconds between retries of a message that fails while others are accepted.
-const SUSPECT_MESSAGE: [u64; 4] = [60, 120, 300, 600];
+const SUSPECT_MESSAGE: [u64; 9] = [50, 50, 50, 50, 50, 50, 120, 300, 600];
 /// The longest wait that is accepted from a target.
 const MAX_HINT: Duration = Duration::from_secs(900);
-/// How long a new critical alert waits for a stopped target. A storm must not become a storm of
-/// invalid requests.
-pub(crate) const STOPPED_CRITICAL: Duration = Duration::from_secs(60);
-/// After how long a critical alert is sent again that was refused for good, if no other target has
+/// The first and the longest wait of a refused message. The jitter keeps the first below a minute.
+const REFUSED: [Duration; 2] = [Duration::from_secs(50), Duration::from_secs(3600)];
+/// The pause after a refusal, so that a storm does not become a storm of invalid requests. Also the
+/// lead of other messages over one that keeps failing.
+pub(crate) const PAUSE: Duration = Duration::from_secs(1);
+/// After how long a critical alert is sent again that was given up, if no other target has
 /// accepted it.
 pub(crate) const REFUSED_CRITICAL: Duration = Duration::from_secs(1800);
-/// How long a target is stopped that no longer exists or refuses the credential.
-pub(crate) const STOPPED: Duration = Duration::from_secs(3600);
 
 /// The wait before a notification is retried.
 pub(crate) fn message_wait(
@@ -44,6 +47,17 @@ pub(crate) fn message_wait(
         step(&UNREACHABLE, failures.count)
     };
     jittered(Duration::from_secs(seconds), attempt)
+}
+
+/// The wait of a message that has been refused for this long. After [`PATIENCE`] the waits double.
+pub(crate) fn refusal_wait(refused_for: Duration, attempt: &AttemptId) -> Duration {
+    let [first, longest] = REFUSED;
+    let wait = if refused_for < PATIENCE {
+        first
+    } else {
+        refused_for.min(longest)
+    };
+    jittered(wait, attempt)
 }
 
 /// The wait before a target is tried again after `failures` consecutive failures, or what it asked
@@ -86,7 +100,7 @@ mod tests {
             greylisting: true,
             ..Capabilities::default()
         };
-        for (tries, seconds) in [(1, 30), (2, 120), (3, 300), (7, 3600), (40, 3600)] {
+        for (tries, seconds) in [(1, 30), (7, 50), (9, 180), (13, 3600), (40, 3600)] {
             let waited = message_wait(
                 can,
                 &Failures {
@@ -138,6 +152,6 @@ mod tests {
             };
             message_wait(Capabilities::default(), &failures, &nth(1))
         };
-        assert!(wait(2) < wait(3) && wait(3) < wait(6) && wait(6) < STOPPED);
+        assert!(wait(2) < wait(3) && wait(3) < wait(9) && wait(9) < wait(11));
     }
 }

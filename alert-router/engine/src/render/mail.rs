@@ -25,10 +25,17 @@ pub(super) fn render(content: &Content, notification: &Notification) -> MailMess
         .filter(|root| **root != notification.seed);
     let references_seed: Vec<String> = thread_root.cloned().collect();
     // An inbox without threads would show the end as a second alarm.
-    let is_reply = content.resolved && !references_seed.is_empty();
-    let prefix = if is_reply { "Re: " } else { "" };
+    let subject = cut(&content.subject, MAX_SUBJECT);
+    let subject = match (content.resolved, references_seed.is_empty()) {
+        (false, _) => subject,
+        (true, false) => format!("Re: {subject}"),
+        (true, true) => {
+            let mark = content.line.split(' ').next().unwrap_or_default();
+            cut(&format!("{mark} {subject}"), MAX_SUBJECT)
+        }
+    };
     MailMessage {
-        subject: format!("{prefix}{}", cut(&content.subject, MAX_SUBJECT)),
+        subject,
         references_seed,
         importance: importance(notification, content),
         attachment: if content.attach_list || unlisted(content).is_some() {

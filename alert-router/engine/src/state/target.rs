@@ -28,7 +28,7 @@ pub(crate) struct TargetState {
     pub(crate) recovered_at: Option<Timestamp>,
     /// When the target last accepted a message.
     pub(crate) last_delivery_at: Option<Timestamp>,
-    /// Why the target was stopped. It is tried again at `not_before`.
+    /// Why the target was stopped. Its messages are still tried.
     pub(crate) stop_reason: Option<String>,
 }
 
@@ -98,6 +98,9 @@ pub(crate) struct Failures {
     /// Failures while the target accepted other messages, so that this message is the likely cause.
     pub(crate) while_target_up: u32,
     pub(crate) last_failed_at: Option<Timestamp>,
+    /// Since when each attempt was refused.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) refused_since: Option<Timestamp>,
     /// No attempt is made before this time.
     pub(crate) not_before: Timestamp,
     pub(crate) reason: Option<String>,

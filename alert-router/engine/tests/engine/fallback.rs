@@ -189,29 +189,3 @@ fn a_refused_alert_goes_to_the_fallback_and_a_refused_edit_does_not() {
         [Kind::Firing]
     );
 }
-
-#[test]
-fn a_stopped_target_is_tried_a_minute_after_a_new_critical_alert() {
-    let mut world = World::new(policy());
-    let notification = world
-        .receive(hook("a", &[critical("tank")]))
-        .start(&discord())
-        .unwrap();
-    world.answer(
-        &notification,
-        Outcome::Gone {
-            reason: "404".to_owned(),
-        },
-    );
-    let [in_a_minute, in_an_hour] =
-        [MINUTE + 2, HOUR].map(|time| Next::WaitUntil(world.now.after(Duration::from_secs(time))));
-    world
-        .wait(1)
-        .receive(hook("a", &[critical("tank")]))
-        .receive(hook("b", &[warning("usb")]));
-    assert_eq!(world.engine.next(&discord(), world.now), in_an_hour);
-    for pool in ["c", "d"] {
-        world.wait(1).receive(hook(pool, &[critical(pool)]));
-        assert_eq!(world.engine.next(&discord(), world.now), in_a_minute);
-    }
-}

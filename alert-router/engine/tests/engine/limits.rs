@@ -477,7 +477,7 @@ fn a_short_list_stands_in_the_mail_itself() {
 }
 
 #[test]
-fn a_refused_card_is_told_as_a_bare_line_before_it_is_given_up() {
+fn a_refused_card_is_told_as_a_bare_line() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank"), critical("backup")]));
     let notification = world.start(&discord()).unwrap();
@@ -501,9 +501,6 @@ fn a_refused_card_is_told_as_a_bare_line_before_it_is_given_up() {
             reason: "Discord 400 (50035)".to_owned(),
         },
     );
-    assert_eq!(
-        world.decided(gjallarhorn_engine::DecisionKind::DeadLetter),
-        1
-    );
     assert_eq!(world.start(&discord()), None);
+    assert!(world.wait(MINUTE).deliver_next(&discord()).plain);
 }

@@ -265,9 +265,11 @@ fn mails_are_called_by_their_subject() {
     for case in sets().iter().flat_map(|set| &set.alerts) {
         let alerts = case.alerts();
         let subject = shown(&alerts).mail.subject;
+        // Without a first mail the end has a mark, for which a long subject is cut.
+        let start: String = subject.chars().take(50).collect();
         assert!(
-            end(&alerts).is_none_or(|end| end.mail.subject == subject),
-            "the mail of the end must thread"
+            end(&alerts).is_none_or(|end| end.mail.subject.contains(&start)),
+            "the mail of the end must have the same subject"
         );
         called.entry(subject).or_default().push(case.name.clone());
     }

@@ -527,7 +527,7 @@ fn the_end_of_an_alert_from_a_digest_is_a_mail_of_its_own() {
     let message = world.mail(&end);
     assert_eq!(
         (message.subject.as_str(), message.references_seed.len()),
-        ("odin: pool a DEGRADED", 0)
+        ("✅ odin: pool a DEGRADED", 0)
     );
 }
 

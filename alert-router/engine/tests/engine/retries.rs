@@ -32,8 +32,13 @@ fn mail_waits_as_greylisting_wants_and_gives_up_a_day_after_the_end() {
         waits.push(wait_of(&world, &mail()));
         world.wait(*waits.last().unwrap()).apply(&Event::Clock);
     }
-    let steps: Vec<u64> = waits.iter().take(7).map(|wait| wait * 10 / 11).collect();
-    for (step, least) in steps.iter().zip([27, 108, 270, 540, 675, 2160, 3240]) {
+    let steps: Vec<u64> = waits
+        .iter()
+        .skip(6)
+        .take(7)
+        .map(|wait| wait * 10 / 11)
+        .collect();
+    for (step, least) in steps.iter().zip([45, 81, 162, 540, 540, 2160, 3240]) {
         assert!((least..=least * 12 / 10).contains(step), "{waits:?}");
     }
     assert!(
@@ -59,7 +64,7 @@ fn discord_is_asked_twice_a_minute_until_it_is_back() {
         let notification = world.start(&discord()).unwrap();
         world.answer(&notification, later("Discord 503"));
         let wait = wait_of(&world, &discord());
-        assert!(wait <= 33, "{wait}");
+        assert!(wait <= 34, "{wait}");
         world.wait(wait);
     }
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Firing);
@@ -87,7 +92,7 @@ fn what_waited_out_an_outage_goes_as_soon_as_the_lane_is_well() {
     world
         .receive(hook("a", &[warning("a")]))
         .receive(hook("b", &[warning("b")]));
-    for _ in 0..6 {
+    for _ in 0..20 {
         if let Next::WaitUntil(at) = world.engine.next(&mail(), world.now) {
             world.now = at;
         }
@@ -133,7 +138,7 @@ fn new_and_old_alternate_so_that_neither_starves() {
 fn a_new_critical_does_not_wait_for_the_backoff_of_a_warning() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[warning("tank")]));
-    for _ in 0..5 {
+    for _ in 0..11 {
         let notification = world.start(&mail()).unwrap();
         world.answer(&notification, later("greylisted"));
         world.wait(wait_of(&world, &mail()));
@@ -160,7 +165,6 @@ fn a_gone_webhook_stops_its_target_and_is_said_elsewhere() {
             reason: "unknown webhook (10015)".to_owned(),
         },
     );
-    assert_eq!(wait_of(&world, &discord()), 3600);
     assert!(world.engine.status(&discord(), world.now).unwrap().stopped);
     let lines: Vec<String> = (0..3)
         .map(|_| {
@@ -187,7 +191,7 @@ fn a_gone_webhook_stops_its_target_and_is_said_elsewhere() {
 /// The webhook was made anew under the same address, or the mailbox exists again: nobody has to
 /// tell the router.
 #[test]
-fn a_stopped_target_is_tried_again_every_hour() {
+fn a_stopped_target_is_tried_again() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank")]));
     let notification = world.start(&discord()).unwrap();

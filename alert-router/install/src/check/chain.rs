@@ -114,7 +114,12 @@ impl Chain<'_> {
                 )],
             },
         );
-        tally.say("targets", self.failing_targets().await);
+        let problems = self.problems().await;
+        let about = |start| problems.iter().filter(move |one| one.starts_with(start));
+        let retried = |what: &String| Finding::new(format!("{} {RETRIED}", shown(what)), "");
+        tally.say("targets", about("Target").map(retried));
+        let failed = |what: &String| Finding::new(shown(what), "");
+        tally.say("heartbeat", about("The last heartbeat").map(failed));
         tally.say(
             "router",
             match self.report().await {
@@ -154,20 +159,16 @@ impl Chain<'_> {
             && Unit::find(&["gjallarhorn-router.service"]).is_some()
     }
 
-    /// A server may accept a login and no message. Only the running router knows that.
-    async fn failing_targets(self) -> Vec<Finding> {
+    /// A server may accept a login and no message, or a connection and no heartbeat. Only the
+    /// running router knows that.
+    async fn problems(self) -> Vec<String> {
         let web_config = self.options.web_config.as_deref();
         let answer = local::answer(web_config, self.config, Method::GET, overview::PATH).await;
         // A router that does not answer is a finding of its own.
-        let Some(Overview { problems, .. }) = answer
+        let overview = answer
             .ok()
-            .and_then(|body| serde_json::from_str(&body).ok())
-        else {
-            return Vec::new();
-        };
-        let failing = problems.iter().filter(|one| one.starts_with("Target "));
-        let finding = |what: &String| Finding::new(format!("{} {RETRIED}", shown(what)), "");
-        failing.map(finding).collect()
+            .and_then(|body| serde_json::from_str::<Overview>(&body).ok());
+        overview.map(|one| one.problems).unwrap_or_default()
     }
 
     /// Judges one Alertmanager. If its Watchdog is missing but not yet late, waits for it.

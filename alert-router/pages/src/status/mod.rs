@@ -149,7 +149,17 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
                 "Target {name} was not reached {} times in a row: {reason}.",
                 status.consecutive_failures
             ));
+        } else if status.is_late(shared.clock.now()) {
+            problems.push(format!(
+                "Target {name} has not taken a message that has waited for five minutes."
+            ));
         }
+    }
+    if shared.engine().has_refused_alert() {
+        problems.push("Targets have refused a critical alert, and none has taken it.".to_owned());
+    }
+    if let Some(Err(reason)) = &*shared.heartbeat() {
+        problems.push(format!("The last heartbeat has not arrived: {reason}."));
     }
     problems.extend(senders::problems(shared));
     problems

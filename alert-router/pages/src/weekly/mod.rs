@@ -106,7 +106,7 @@ impl Reporter {
             ensure!(webhook.has_room_for_message(), "alerts need the rate limit");
             return delivered(
                 webhook
-                    .request(None, request::create(&report.discord())?, false)
+                    .request(None, request::create(&report.discord())?)
                     .await
                     .outcome,
             );

@@ -428,6 +428,7 @@ fn the_outside_is_pinged_while_all_is_well() {
         "/metrics",
         "gjallarhorn_router_heartbeats_total{result=\"ok\"} 1",
     );
+    router.until("/metrics", "gjallarhorn_router_heartbeat_up 1");
     router.until("/metrics", "gjallarhorn_build_info{");
     assert!(
         !router
@@ -435,6 +436,31 @@ fn the_outside_is_pinged_while_all_is_well() {
             .1
             .contains("planted-heartbeat-key")
     );
+}
+
+#[test]
+fn a_heartbeat_that_the_service_does_not_know_fails_the_check() {
+    for answer in [
+        "404 Not Found\r\nContent-Length: 0\r\n\r\n",
+        "200 OK\r\nContent-Length: 14\r\n\r\nOK (not found)",
+    ] {
+        let outside = TcpListener::bind("127.0.0.1:0").expect("binds");
+        let address = outside.local_addr().expect("has an address");
+        let mut router = Router::prepare("");
+        let url = router.folder.path().join("url");
+        std::fs::write(&url, format!("http://{address}/ping/wrong")).expect("writes");
+        router.configure(&format!("heartbeat: {{url_file: {}}}\n", url.display()));
+        router.start();
+
+        let (mut stream, _) = outside.accept().expect("is pinged");
+        assert!(stream.read(&mut [0; 1024]).expect("reads") > 0);
+        write!(stream, "HTTP/1.1 {answer}").expect("answers");
+
+        router.until("/metrics", "gjallarhorn_router_heartbeat_up 0");
+        let (code, said) = router.command(&["check"]);
+        let is_named = said.contains("failed: The last heartbeat has not arrived");
+        assert!(code == Some(1) && is_named, "{said}");
+    }
 }
 
 /// An ntfy server with one protected topic. The test gets every accepted message.

@@ -90,7 +90,7 @@ impl Transport for WithGraphs {
         self.remember(&message.id, Attached::Graph);
         match self
             .webhook
-            .request(Some(&message.id), request::graph(png), false)
+            .request(Some(&message.id), request::graph(png))
             .await
             .outcome
         {

@@ -121,7 +121,7 @@ impl Named for Discord {
             .extend(mentions.users.iter().map(|id| format!(" <@{id}>")));
         message.mentions = mentions;
         let body = request::create(&message)?;
-        let to = url.create(!message.links.is_empty());
+        let to = url.create();
         self.request(Method::POST, &to, Some(body), credentials)
             .await
             .map(drop)

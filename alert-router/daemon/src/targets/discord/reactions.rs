@@ -71,7 +71,7 @@ impl Webhook {
     /// Discord's response asks for that.
     pub(crate) async fn read(&self, id: &str) -> Result<Option<ReadMessage>> {
         let url = self.url().map_err(anyhow::Error::msg)?;
-        let answer = request::exchange(&self.client, Method::GET, &url.edit(id, false), None).await;
+        let answer = request::exchange(&self.client, Method::GET, &url.edit(id), None).await;
         let (response, body) = answer.map_err(|failure| anyhow!(failure.reason))?;
         self.learn(&url, Route::Lookup, &response);
         match (response.status, response.code) {
@@ -108,7 +108,7 @@ impl Webhook {
         match read.content.rsplit_once(SMALL_PRINT) {
             Some((text, last)) if last != confirmation && self.has_room_for_edit(id) => {
                 let body = request::text(&format!("{text}{SMALL_PRINT}{confirmation}"));
-                delivered(self.request(Some(id), body, false).await.outcome)
+                delivered(self.request(Some(id), body).await.outcome)
             }
             _ => Ok(()),
         }
@@ -128,13 +128,12 @@ impl Discord {
             ..DiscordMessage::default()
         })?;
         let (posted, _) = self
-            .request(Method::POST, &url.create(false), Some(body), credentials)
+            .request(Method::POST, &url.create(), Some(body), credentials)
             .await?;
         let message = url.edit(
             &posted
                 .message_id
                 .context("Discord has not named the message")?,
-            false,
         );
         let (reads, pause) = TEST_READS;
         for _ in 0..reads {

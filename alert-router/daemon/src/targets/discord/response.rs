@@ -165,8 +165,9 @@ fn of_response(response: &Response, edit: bool) -> Outcome {
             after: response.retry_after,
             reason: "Discord 429".into(),
         },
-        // Discord itself is overloaded, or has sending switched off for everyone.
-        (_, Some(130_000 | 40_004 | 40_062)) => later(response),
+        // Discord itself is overloaded, or has sending switched off for everyone. 40333 is the
+        // block of its proxy.
+        (_, Some(130_000 | 40_004 | 40_062 | 40_333)) => later(response),
         // 10008: a person deleted the message. 50083: its thread is archived, and a new message
         // reopens it.
         (_, Some(10_008 | 50_083)) if edit => Outcome::MessageGone,
@@ -321,6 +322,7 @@ mod tests {
             (401, None, false, "gone"),
             (403, Some(50_013), false, "gone"),
             (403, None, false, "retry"),
+            (403, Some(40_333), false, "retry"),
             (404, Some(10_015), false, "gone"),
             (404, Some(10_008), true, "message_gone"),
             (404, None, false, "gone"),

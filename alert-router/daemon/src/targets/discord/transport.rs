@@ -85,7 +85,7 @@ impl Webhook {
             request::create(message)
         };
         match body {
-            Ok(body) => self.request(edits, body, !message.links.is_empty()).await,
+            Ok(body) => self.request(edits, body).await,
             Err(error) => Outcome::Refused {
                 reason: format!("cannot be written as JSON: {error}"),
             }
@@ -112,15 +112,15 @@ impl Webhook {
     }
 
     /// Sends the body of a new message, or of an edit of the message `edits`.
-    pub async fn request(&self, edits: Option<&str>, body: Body, buttons: bool) -> Delivery {
+    pub async fn request(&self, edits: Option<&str>, body: Body) -> Delivery {
         let url = &match self.url() {
             Ok(url) => url,
             Err(reason) => return Outcome::Gone { reason }.into(),
         };
         let route = self.route(edits);
         let (method, to) = match edits {
-            Some(message) => (Method::PATCH, url.edit(message, buttons)),
-            None => (Method::POST, url.create(buttons)),
+            Some(message) => (Method::PATCH, url.edit(message)),
+            None => (Method::POST, url.create()),
         };
         self.limiter()
             .sent(self.shared.clock.monotonic(), url.id(), route);

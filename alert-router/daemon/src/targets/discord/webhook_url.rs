@@ -83,17 +83,14 @@ impl WebhookUrl {
     /// The URL to post a new message to. Without `wait=true` Discord does not say whether it stored
     /// the message.
     #[must_use]
-    pub fn create(&self, components: bool) -> Secret {
-        self.with("", &[("wait", true), ("with_components", components)])
+    pub fn create(&self) -> Secret {
+        self.with("", &["wait", "with_components"])
     }
 
-    /// The URL to edit a message.
+    /// The URL of a message. Without the flag, an edit cannot remove its buttons.
     #[must_use]
-    pub fn edit(&self, message: &str, components: bool) -> Secret {
-        self.with(
-            &format!("/messages/{message}"),
-            &[("with_components", components)],
-        )
+    pub fn edit(&self, message: &str) -> Secret {
+        self.with(&format!("/messages/{message}"), &["with_components"])
     }
 
     /// The URL to look up the webhook itself.
@@ -107,11 +104,8 @@ impl WebhookUrl {
         self.with("/slack", &[])
     }
 
-    fn with(&self, path: &str, flags: &[(&str, bool)]) -> Secret {
-        let flags = flags
-            .iter()
-            .filter(|(_, is_set)| *is_set)
-            .map(|(name, _)| (*name, "true".to_owned()));
+    fn with(&self, path: &str, flags: &[&str]) -> Secret {
+        let flags = flags.iter().map(|name| (*name, "true".to_owned()));
         let thread = self.thread.map(|thread| ("thread_id", thread.to_string()));
         let query = Serializer::new(String::new())
             .extend_pairs(flags.chain(thread))
@@ -160,12 +154,12 @@ mod tests {
             read("https://discord.com/api/v10/webhooks/12/abc-D_e/?thread_id=7").expect("reads");
         assert_eq!(address.id(), "12");
         assert_eq!(
-            address.create(true).reveal(),
+            address.create().reveal(),
             "https://discord.com/api/v10/webhooks/12/abc-D_e?wait=true&with_components=true&thread_id=7"
         );
         assert_eq!(
-            address.edit("99", false).reveal(),
-            "https://discord.com/api/v10/webhooks/12/abc-D_e/messages/99?thread_id=7"
+            address.edit("99").reveal(),
+            "https://discord.com/api/v10/webhooks/12/abc-D_e/messages/99?with_components=true&thread_id=7"
         );
     }
 

@@ -39,7 +39,7 @@ impl Step {
 /// What caused the error, which decides what to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
-    /// The server will never accept this mail (5xx).
+    /// The server refuses this mail (5xx), and perhaps every other one.
     Message,
     /// The server accepts no mail of ours for this recipient, because of the account, the password,
     /// an address or missing TLS. A person must correct it.
@@ -77,14 +77,9 @@ impl SmtpError {
             Some(code) => format!("{code} {text}"),
             None => text,
         };
-        let cause = if refuses_all(&text) {
-            Cause::Target
-        } else {
-            cause(step, code, error.is_client())
-        };
         SmtpError {
             step,
-            cause,
+            cause: cause(step, code, error.is_client()),
             code,
             text: one_line(&text),
         }
@@ -125,9 +120,8 @@ impl SmtpError {
     }
 }
 
-/// Only a 5xx after the mail itself is about this mail. A 5xx before it (a greeting 554, a failed
-/// login, no TLS, an unknown recipient) would affect every mail to this target, so the queue is
-/// kept and a person is told.
+/// Only a 5xx after the mail itself may be about this mail. A 5xx before it (a greeting 554, a
+/// failed login, no TLS, an unknown recipient) would affect every mail to this target.
 fn cause(step: Step, code: Option<u16>, ours: bool) -> Cause {
     match (step, code) {
         (_, Some(530 | 534 | 535 | 538)) => Cause::Target,
@@ -139,15 +133,6 @@ fn cause(step: Step, code: Option<u16>, ours: bool) -> Cause {
         (Step::Message, None) => Cause::Unknown,
         (_, None) => Cause::Temporary,
     }
-}
-
-/// Whether the enhanced code of a reply (RFC 3463) says that no mail is accepted for now: a full
-/// mailbox or system, a sending limit, or Exchange's refusal of the sender.
-fn refuses_all(reply: &str) -> bool {
-    matches!(
-        reply.split_whitespace().nth(1),
-        Some("5.2.2" | "5.2.252" | "5.3.1" | "5.4.5")
-    )
 }
 
 fn one_line(text: &str) -> String {
@@ -165,16 +150,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_daily_limit_is_not_about_one_mail() {
-        assert!(refuses_all("550 5.4.5 Daily user sending limit exceeded"));
-        assert!(refuses_all("554 5.2.252 SendAsDenied"));
-        assert!(
-            !refuses_all("552 5.3.4 Message too big") && !refuses_all("452 4.2.2 Mailbox full")
-        );
-    }
-
-    #[test]
-    fn only_a_5xx_of_the_mail_itself_is_final() {
+    fn only_a_5xx_to_the_mail_itself_may_be_about_that_mail() {
         assert_eq!(cause(Step::Message, Some(550), false), Cause::Message);
         assert_eq!(cause(Step::Message, Some(554), false), Cause::Message);
         assert_eq!(cause(Step::Greeting, Some(554), false), Cause::Target);
