@@ -18,6 +18,6 @@ receivers:
   - name: without-router
     discord_configs:
       - webhook_url_file: /run/secrets/discord-url
-        content: '{{ if eq .Status "firing" }}🔴 Alert router does not answer, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
+        content: '{{ if eq .Status "firing" }}🔴 Alert router does not deliver, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
         title: '{{ if eq .Status "firing" }}Look at its container{{ else }}See that it runs{{ end }}'
         message: '`docker compose logs --tail 50 router`'

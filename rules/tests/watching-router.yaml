@@ -21,12 +21,76 @@ tests:
               summary: "pi-2: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs"
               over: "pi-2: router down alert cleared"
               action: "On pi-2: `systemctl status gjallarhorn-router`, then `sudo journalctl -u gjallarhorn-router -n 50`."
-              description: >-
-                While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct
+              description: &unheard >-
+                While the router is down or no target takes its messages, nobody is notified. If the router itself has sent this, correct
                 its scrape job.
-              condition: 'up{job=~".*gjallarhorn-router.*"} == 0'
+              condition: &down 'up{job=~".*gjallarhorn-router.*"} == 0 or gjallarhorn_router_delivery_up == 0'
               runbook_url: /runbooks/RouterDown
       - {alertname: RouterDown, eval_time: 8m, exp_alerts: []}
+
+  - name: so is one whose messages no target takes
+    interval: 15s
+    input_series:
+      - {series: 'up{job="gjallarhorn-router",instance="pi-2"}', values: 1x40}
+      - {series: 'gjallarhorn_router_delivery_up{job="gjallarhorn-router",instance="pi-2"}', values: 1x3 0x24 1x10}
+    alert_rule_test:
+      - {alertname: RouterDown, eval_time: 5m45s, exp_alerts: []}
+      - alertname: RouterDown
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gjallarhorn-router, instance: pi-2}
+            exp_annotations:
+              evidence: "fault 360 360 RouterDown/critical/gjallarhorn-router/pi-2\ninterval 15"
+              summary: "pi-2: no target takes the alert router's messages, alerts are missing. Read its log"
+              over: "pi-2: router down alert cleared"
+              action: "On pi-2: `systemctl status gjallarhorn-router`, then `sudo journalctl -u gjallarhorn-router -n 50`."
+              description: *unheard
+              condition: *down
+              runbook_url: /runbooks/RouterDown
+      - {alertname: RouterDown, eval_time: 8m, exp_alerts: []}
+
+  - name: a pair is down only when neither router delivers
+    interval: 15s
+    input_series:
+      - {series: 'up{job="gjallarhorn-router",instance="pi-1"}', values: 1x80}
+      - {series: 'up{job="gjallarhorn-router",instance="pi-2"}', values: 1x80}
+      - {series: 'gjallarhorn_router_partner_up{job="gjallarhorn-router",instance="pi-1"}', values: 1x80}
+      - {series: 'gjallarhorn_router_partner_up{job="gjallarhorn-router",instance="pi-2"}', values: 1x80}
+      - {series: 'gjallarhorn_router_delivery_up{job="gjallarhorn-router",instance="pi-1"}', values: 0x80}
+      - {series: 'gjallarhorn_router_delivery_up{job="gjallarhorn-router",instance="pi-2"}', values: 1x40 0x40}
+    promql_expr_test:
+      - {expr: &count 'count(ALERTS{alertname=~"Router.*",alertstate="firing"})', eval_time: 10m, exp_samples: []}
+      - {expr: *count, eval_time: 16m, exp_samples: [{value: 2}]}
+
+  - name: without internet, neither the targets nor the heartbeat are blamed
+    interval: 1m
+    input_series:
+      - {series: 'up{job="gjallarhorn-router",instance="pi-2"}', values: 1x80}
+      - {series: 'gjallarhorn_router_delivery_up{job="gjallarhorn-router",instance="pi-2"}', values: 1x9 0x70}
+      - {series: 'gjallarhorn_router_heartbeat_up{job="gjallarhorn-router",instance="pi-2"}', values: 0x80}
+      - {series: 'ALERTS{alertname="InternetDown",alertstate="firing"}', values: _x5 1x75}
+    promql_expr_test:
+      - {expr: *count, eval_time: 75m, exp_samples: []}
+
+  - name: a heartbeat that fails for an hour is a warning
+    interval: 1m
+    input_series:
+      - {series: 'gjallarhorn_router_heartbeat_up{job="gjallarhorn-router",instance="pi-2"}', values: 0x64 1x5}
+    alert_rule_test:
+      - {alertname: RouterHeartbeatFailing, eval_time: 59m, exp_alerts: []}
+      - alertname: RouterHeartbeatFailing
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-router, instance: pi-2}
+            exp_annotations:
+              evidence: "fault 3600 3600 RouterHeartbeatFailing/warning/gjallarhorn-router/pi-2\ninterval 15"
+              summary: "pi-2: the alert router's heartbeat does not arrive. Check its URL"
+              over: "pi-2: heartbeat alert cleared"
+              action: "See the reason: `sudo gjallarhorn-router check`."
+              description: "The service outside your house may not tell you when the router or the power fails."
+              condition: gjallarhorn_router_heartbeat_up == 0
+              runbook_url: /runbooks/RouterHeartbeatFailing
+      - {alertname: RouterHeartbeatFailing, eval_time: 66m, exp_alerts: []}
 
   - name: a router that is not scraped is a warning, its alerts still arrive
     interval: 15s
@@ -93,8 +157,8 @@ tests:
                 See the reason: `sudo journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it:
                 `sudo gjallarhorn-router send-test`.
               description: >-
-                discord rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is
-                wrong. No alert gets there until this is fixed.
+                discord rejects messages: the webhook was deleted, the password is wrong, or the account is blocked. Its alerts wait
+                until this is fixed.
               condition: 'min by (job, instance, target) (gjallarhorn_router_target_up) == 0'
               runbook_url: /runbooks/RouterTargetDown
 

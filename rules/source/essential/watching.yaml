@@ -522,6 +522,8 @@ groups:
   - name: gjallarhorn-router
     terms:
       routers: up{job=~".*gjallarhorn-router.*"}
+      # Then Alertmanager reaches nobody either, and would ring when all is over. The alert about the network says why messages are late.
+      is_online: unless on () ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}
       # The router answers, and does not have this target any more.
       target_gone: |-
         on (job, instance) gjallarhorn_router_journal_up
@@ -530,21 +532,32 @@ groups:
       - alert: RouterDown
         # Five minutes: its host may reboot.
         for: 5m
-        expr: ${routers} == 0
+        # The value is 0 if it does not answer, and 1 if no target takes its messages. Both need Alertmanager's own receiver, to which
+        # the routes of all releases send this name. A partner that delivers tells of the second by itself.
+        expr: |-
+          ${routers} == 0
+          or on (job, instance) (
+            1 - gjallarhorn_router_delivery_up == 1
+            unless on (job, instance) (gjallarhorn_router_partner_up == 1 and on () gjallarhorn_router_delivery_up == 1)
+            ${is_online}
+          )
+        condition: up{job=~".*gjallarhorn-router.*"} == 0 or gjallarhorn_router_delivery_up == 0
+        while: 1 - gjallarhorn_router_delivery_up == 1
         identity: [job, instance]
         healthy: ${routers}
         labels:
           severity: critical
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs
+            {{ stripPort $labels.instance }}: {{ if eq $value 1.0 }}no target takes the alert router's messages, alerts are missing. Read its
+            log{{ else }}Prometheus cannot reach the alert router, alerts may be missing. Check that it runs{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: router down alert cleared
           action: >-
             On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then
             `sudo journalctl -u gjallarhorn-router -n 50`.
           description: >-
-            While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct its
+            While the router is down or no target takes its messages, nobody is notified. If the router itself has sent this, correct its
             scrape job.
           runbook_url: /runbooks/RouterDown
 
@@ -587,7 +600,7 @@ groups:
           runbook_url: /runbooks/RouterOldestUndelivered
 
       - alert: RouterTargetDown
-        # The router has stopped trying: the webhook is gone or the password is wrong.
+        # The webhook is gone, the password is wrong, or every message is refused.
         for: 1m
         expr: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
         identity: [job, instance, target]
@@ -604,9 +617,31 @@ groups:
             See the reason: `sudo journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it:
             `sudo gjallarhorn-router send-test`.
           description: >-
-            {{ $labels.target }} rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password
-            is wrong. No alert gets there until this is fixed.
+            {{ $labels.target }} rejects messages: the webhook was deleted, the password is wrong, or the account is blocked.
+            Its alerts wait until this is fixed.
           runbook_url: /runbooks/RouterTargetDown
+
+      - alert: RouterHeartbeatFailing
+        # A service that has never had a heartbeat may not miss it.
+        for: 1h
+        expr: gjallarhorn_router_heartbeat_up == 0 ${is_online}
+        condition: gjallarhorn_router_heartbeat_up == 0
+        while: gjallarhorn_router_heartbeat_up == 0
+        identity: [job, instance]
+        healthy: gjallarhorn_router_heartbeat_up
+        removed: on (job, instance) (gjallarhorn_router_journal_up unless on (job, instance) gjallarhorn_router_heartbeat_up)
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: the alert router's heartbeat does not arrive. Check its URL
+          over: >-
+            {{ stripPort $labels.instance }}: heartbeat alert cleared
+          action: >-
+            See the reason: `sudo gjallarhorn-router check`.
+          description: >-
+            The service outside your house may not tell you when the router or the power fails.
+          runbook_url: /runbooks/RouterHeartbeatFailing
 
       - alert: RouterJournalDown
         for: 1m

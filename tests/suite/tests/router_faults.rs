@@ -426,7 +426,7 @@ fn with_the_values_of_the_stack_alertmanager_says_that_the_router_is_down() -> R
         let found = phone.wait_for_message(name, 2 * DEFAULT_TIMEOUT, is_it);
         found.with_context(|| alertmanager.log())
     };
-    from("🔴 Alert router does not answer, alerts may be missing")?;
+    from("🔴 Alert router does not deliver, alerts may be missing")?;
     let labels = json!({"alertname": "RouterDown", "instance": "odin", "severity": "critical"});
     let end = json!({"labels": labels, "startsAt": "2026-01-05T02:10:00Z", "endsAt": rfc3339(i64::try_from(unix_now())? * 1000)});
     post(&alertmanager, &json!([end]))?;

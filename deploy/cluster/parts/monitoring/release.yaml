@@ -117,8 +117,8 @@ spec:
               - api_url_file: /etc/alertmanager/secrets/router-down/url
                 send_resolved: true
                 # Discord shows only this name on a lock screen.
-                username: '{{ if eq .Status "firing" }}🔴 Alert router does not answer, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
-                title: '{{ if eq .Status "firing" }}🔴 Prometheus does not see the alert router. Look at its pod{{ else }}⚪ Router down alert has ended{{ end }}'
+                username: '{{ if eq .Status "firing" }}🔴 Alert router does not deliver, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
+                title: '{{ if eq .Status "firing" }}🔴 The alert router is down, or no target takes its messages. Look at its pod{{ else }}⚪ Router down alert has ended{{ end }}'
                 title_link: '{{ "" }}' # No link. The operator would drop an empty text.
                 color: '{{ if eq .Status "firing" }}#d32f2f{{ else }}#757575{{ end }}'
                 text: '`kubectl get pods -A -o wide -l app.kubernetes.io/component=router`'

@@ -116,7 +116,7 @@ fn alertmanager_says_that_the_router_is_down() -> Result<()> {
     };
     send("PoolDegraded", "2099-01-01T00:00:00Z")?;
     send("RouterDown", "2099-01-01T00:00:00Z")?;
-    rings("🔴 Alert router does not answer, alerts may be missing")?;
+    rings("🔴 Alert router does not deliver, alerts may be missing")?;
     send("RouterDown", "2026-01-05T02:20:00Z")?;
     rings("⚪ Router down alert has ended")?;
     assert_eq!(phone.messages().len(), 2);
