@@ -11,7 +11,7 @@ use tokio::sync::Notify;
 use crate::clock::Timestamp;
 use crate::failure::{Failure, FailureKind};
 use crate::health::{SourceHandle, SourceReport};
-use crate::http::{Head, Reply};
+use crate::http::{Reply, Request};
 use crate::lock;
 use crate::results::Results;
 
@@ -42,10 +42,10 @@ pub trait Role: Send + Sync + 'static {
     fn explain(&self, now: Timestamp) -> String;
 
     /// Answers an HTTP request of any method; `None` if the role does not serve this path. Paths
-    /// that the program itself serves never get here, and the body of the request is discarded. The
-    /// answer is made on the event loop: it may wait for a poll but must not read files. After
+    /// that the program itself serves never get here, and a body only as far as its route keeps it.
+    /// The answer is made on the event loop: it may wait for a poll but must not read files. After
     /// [`crate::http::Limits::handle`] the client gets a 503.
-    fn answer(&self, asked: &Head, now: Timestamp) -> Option<Reply> {
+    fn answer(&self, asked: &Request, now: Timestamp) -> Option<Reply> {
         let _ = (asked, now);
         None
     }

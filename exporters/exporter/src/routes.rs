@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 
+use gjallarhorn_role_backup::runs::OUTPUT_BYTES;
 use gjallarhorn_role_quorum::{MEMBERS_PATH, REPORT_PATH, SAFE_TO_STOP_PATH};
 use gjallarhorn_service::http::{About, Answer, Head, Method, Site};
 
@@ -53,11 +54,15 @@ pub(crate) fn site(manager: &RoleManager, own: Vec<SocketAddr>) -> Site {
     // The role checks itself that these requests come from a member of its cluster, which has no
     // user here.
     site = site.route(roles.answers(MEMBERS_PATH).guard(|_| Ok(())));
+    let pings = roles
+        .answers(PING_PATH)
+        .and_below()
+        .end_of_body(OUTPUT_BYTES);
     for method in [Method::GET, Method::POST] {
         site = site
             .route(roles.answers(REPORT_PATH).for_method(method.clone()))
             .route(roles.answers(SAFE_TO_STOP_PATH).for_method(method.clone()))
-            .route(roles.answers(PING_PATH).for_method(method).and_below());
+            .route(pings.clone().for_method(method));
     }
 
     let clients = manager.clients.clone();

@@ -9,7 +9,7 @@ use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::health::Health;
-use gjallarhorn_service::http::{Head, Reply};
+use gjallarhorn_service::http::{Reply, Request};
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{Poll, Role};
 use gjallarhorn_service::secret::environment;
@@ -157,7 +157,7 @@ impl Role for Quorum {
         explain::text(&self.shared, now)
     }
 
-    fn answer(&self, request: &Head, now: Timestamp) -> Option<Reply> {
-        self.shared.answer(request, now)
+    fn answer(&self, request: &Request, now: Timestamp) -> Option<Reply> {
+        self.shared.answer(&request.head, now)
     }
 }

@@ -56,7 +56,7 @@ impl Head {
 pub struct Request {
     /// Everything but the body.
     pub head: Head,
-    /// The body, within the route's limit; empty for GET.
+    /// The body, within the route's limit. For GET it is empty, or only its end.
     pub body: Bytes,
 }
 

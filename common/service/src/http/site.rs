@@ -161,6 +161,8 @@ pub struct Route {
     pub(super) below: bool,
     pub(super) reads_body: bool,
     pub(super) body_limit: usize,
+    /// See [`Route::end_of_body`].
+    pub(super) end_bytes: usize,
     /// The parts of `body_limit` that no request uses at the moment.
     pub(super) room: Arc<Semaphore>,
     pub(super) body_deadline: Duration,
@@ -200,6 +202,7 @@ impl Route {
             path: path.to_owned(),
             below: false,
             body_limit: 64 * 1024,
+            end_bytes: 0,
             room: Arc::new(Semaphore::new(SHARES as usize)),
             body_deadline: Duration::from_secs(10),
             guard: None,
@@ -234,6 +237,14 @@ impl Route {
     #[must_use]
     pub fn body_limit(mut self, bytes: usize) -> Route {
         self.body_limit = bytes;
+        self
+    }
+
+    /// Gives a handler for GET the last `bytes` of a body, such as a log. No body is refused: of
+    /// one that is too long, late or incomplete, the handler gets the end of what was read.
+    #[must_use]
+    pub fn end_of_body(mut self, bytes: usize) -> Route {
+        self.end_bytes = bytes;
         self
     }
 

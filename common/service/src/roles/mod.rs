@@ -112,7 +112,7 @@ impl Roles {
             let now = Timestamp::now();
             let reply = running
                 .iter()
-                .find_map(|running| running.role.answer(&request.head, now));
+                .find_map(|running| running.role.answer(&request, now));
             async move {
                 match reply {
                     Some(reply) => reply.await,

@@ -6,7 +6,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
 use super::*;
 use crate::failure::FailureKind;
-use crate::http::{Head, Reply};
+use crate::http::{Reply, Request};
 use crate::results::Results;
 use crate::role::{Nudge, Pace, Poll};
 
@@ -52,8 +52,8 @@ impl Role for FailingRole {
         String::new()
     }
 
-    fn answer(&self, asked: &Head, _now: Timestamp) -> Option<Reply> {
-        (asked.path() == "/v1/example")
+    fn answer(&self, asked: &Request, _now: Timestamp) -> Option<Reply> {
+        (asked.head.path() == "/v1/example")
             .then(|| Box::pin(std::future::ready(Answer::text(200, "none"))) as Reply)
     }
 }

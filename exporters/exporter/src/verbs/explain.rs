@@ -42,12 +42,23 @@ pub(super) fn run(
     match response.map_or_else(|| read_once(&options, paths), |text| Ok(Some(text)))? {
         Some(text) => {
             print(&text)?;
+            print(&last_lines_of_jobs(&options, paths))?;
             Ok(ExitCode::SUCCESS)
         }
         None => {
             print("No role finds anything on this machine.\n")?;
             Ok(ExitCode::from(FAILED))
         }
+    }
+}
+
+/// What failed backup jobs have said. It may have secrets, so it does not come from the service.
+fn last_lines_of_jobs(options: &Options, paths: &Paths) -> String {
+    match assembly::settings(options) {
+        Ok(settings) if options.selects(gjallarhorn_role_backup::NAME) => {
+            gjallarhorn_role_backup::runs::last_lines(&settings.backup, &paths.state)
+        }
+        _ => String::new(),
     }
 }
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use gjallarhorn_service::address::encoded;
-use gjallarhorn_service::http::{Head, HeaderMap, Method};
+use gjallarhorn_service::http::{Bytes, Head, HeaderMap, Method, Request};
 use gjallarhorn_service::roles::Roles;
 use gjallarhorn_service::text::span;
 use gjallarhorn_service::{Failure, Timestamp, runtime};
@@ -153,7 +153,10 @@ fn check_once(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Re
         ..options.clone()
     };
     let Assembly { health, roles, .. } = assembly::assemble(&options, paths)?;
-    let asked = head(path)?;
+    let asked = Request {
+        head: head(path)?,
+        body: Bytes::new(),
+    };
     let answer = runtime::block_on(async move {
         let running = Roles::start(roles.clone(), &health)?;
         running.settled().await;

@@ -82,7 +82,7 @@ fn a_job_that_pings_is_seen_at_once() {
             .page()
             .contains("backup_running_since_timestamp_seconds{target=\"photos\"")
     );
-    // The log of a job, which may be long, is not kept.
+    // The log of a job may be long.
     let answer = post(
         &service,
         &format!("/ping/{KEY}/pg%20dump/fail"),
@@ -111,7 +111,8 @@ fn a_job_that_pings_is_seen_at_once() {
         std::fs::read_dir(folder.path().join("state/runs/pg%20dump"))
             .expect("the records")
             .count(),
-        2
+        3,
+        "two records, and the last lines of the first"
     );
 }
 
@@ -190,4 +191,69 @@ fn a_ping_that_is_wrong_is_told_why() {
         "200",
         "one target does not silence another"
     );
+}
+
+#[test]
+fn only_the_verb_explain_shows_the_last_lines_of_a_job() {
+    const SECRET: &str = "hunter2";
+    let (service, folder) = start(true);
+    let path = |name: &str| folder.path().join(name).display().to_string();
+    let (state, config, address) = (
+        path("state"),
+        path("config.yaml"),
+        service.address.to_string(),
+    );
+    let verb = |words: &[&str]| {
+        let ran = run(&[&["--state-dir", &state, "--config", &config], words].concat());
+        ran.out + &ran.err
+    };
+    verb(&[
+        "run",
+        "--target",
+        "photos",
+        "sh",
+        "-c",
+        "echo hunter2 of run >&2; exit 12",
+    ]);
+    post(&service, &format!("/ping/{KEY}/photos/log"), b"");
+    let log = "a long log\n".repeat(200_000) + "hunter2 of a ping\n";
+    let mut public = post(
+        &service,
+        &format!("/ping/{KEY}/pg%20dump/3"),
+        log.as_bytes(),
+    );
+    until(
+        &service,
+        "backup_last_exit_code{target=\"photos\",item=\"\"} 12",
+    );
+    until(
+        &service,
+        "backup_last_exit_code{target=\"pg dump\",item=\"\"} 3",
+    );
+
+    let text = verb(&["explain", "backup", "--web.listen-address", &address]);
+    for part in [
+        "(from the service",
+        "  | hunter2 of run\n",
+        "  | a long log\n  | hunter2 of a ping\n",
+    ] {
+        assert!(text.contains(part), "{part}: {text}");
+    }
+
+    for route in ["/", "/metrics", "/explain/backup", "/v1/status", "/-/ready"] {
+        let (status, body) = service.ask("GET", route);
+        assert_eq!(status, "HTTP/1.1 200 OK", "{route}");
+        public += &body;
+    }
+    public += &verb(&["once", "--role", "backup"]);
+    public += &verb(&["check", "--web.listen-address", &address]);
+    public += &verb(&["record", &path("archive.tgz")]);
+    let archive = std::fs::File::open(path("archive.tgz")).expect("an archive");
+    let mut unpacked = Vec::new();
+    flate2::read::GzDecoder::new(archive)
+        .read_to_end(&mut unpacked)
+        .expect("gzip");
+    public += &String::from_utf8_lossy(&unpacked);
+    public += &service.rest_of_log();
+    assert!(!public.contains(SECRET), "{public}");
 }

@@ -124,6 +124,12 @@ impl Service {
         panic!("no line with {part:?} in the log: {seen:#?}");
     }
 
+    /// Ends the service, and returns the lines of its log that were not waited for.
+    pub(crate) fn rest_of_log(&self) -> String {
+        self.signal(Signal::SIGTERM);
+        Vec::from_iter(std::iter::from_fn(|| self.log.recv_timeout(DEADLINE).ok())).join("\n")
+    }
+
     /// Status line and body of one request.
     pub(crate) fn ask(&self, method: &str, path: &str) -> (String, String) {
         let mut stream = TcpStream::connect(self.address).expect("it listens");

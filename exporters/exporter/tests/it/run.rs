@@ -2,6 +2,7 @@
 //! is killed.
 
 use std::io::{BufRead as _, BufReader};
+use std::os::unix::fs::MetadataExt as _;
 use std::os::unix::process::ExitStatusExt as _;
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
@@ -87,6 +88,22 @@ impl Host {
         ])
         .out;
         page.replace("target=\"photos\",item=\"\"", "")
+    }
+
+    /// What `explain` prints. No service listens at that address.
+    fn explained(&self) -> String {
+        let (state, config) = (self.path("state"), self.path("config.yaml"));
+        run(&[
+            "explain",
+            "backup",
+            "--web.listen-address",
+            "127.0.0.1:1",
+            "--state-dir",
+            &state,
+            "--config",
+            &config,
+        ])
+        .out
     }
 
     fn result(&self) -> Option<String> {
@@ -406,4 +423,98 @@ fn the_end_of_a_run_is_recorded_on_a_full_disk() {
         err.contains("not recorded") && err.contains("No space left on device"),
         "{err}"
     );
+}
+
+#[test]
+fn a_failed_job_is_explained_with_its_exit_code_and_its_last_lines() {
+    let host = Host::new();
+    let script = "echo the dump; seq 100000 >&2; echo no space left >&2; exit 12";
+    let ran = host.run(&["sh", "-c", script]);
+    assert_eq!(
+        (ran.out.as_str(), ran.err.lines().count()),
+        ("the dump\n", 100_001)
+    );
+    assert!(host.page().contains("backup_last_exit_code{} 12\n"));
+
+    let text = host.explained();
+    assert!(text.ends_with("  | 100000\n  | no space left\n"), "{text}");
+    assert!(!text.contains("the dump"), "{text}");
+    let files = std::fs::read_dir(host.path("state/runs/photos")).expect("the records");
+    let largest = files
+        .map(|file| file.and_then(|file| file.metadata()).expect("a file").len())
+        .max();
+    assert_eq!(largest, Some(4096));
+
+    host.run(&["--event", "verify", "/nowhere/check"]);
+    host.run(&["sh", "-c", "echo all is well >&2"]);
+    let text = host.explained();
+    assert!(
+        text.contains("verification\n  | cannot start /nowhere/check"),
+        "{text}"
+    );
+    assert!(
+        !text.contains("no space") && !text.contains("all is well"),
+        "{text}"
+    );
+    assert!(host.page().contains("backup_verify_exit_code{} 127\n"));
+}
+
+#[test]
+fn a_child_that_keeps_stderr_open_is_not_waited_for_and_lives_on() {
+    let host = Host::new();
+    let mut child = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-exporter"))
+        .args(host.job())
+        .args([
+            "sh",
+            "-c",
+            "exec 3<&0; (read go <&3; echo late >&2; echo alive >&2) & echo early >&2; exit 3",
+        ])
+        .stdin(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("the program starts");
+    let (input, errors) = (child.stdin.take(), child.stderr.take().expect("a pipe"));
+    assert_eq!(ended(child).code(), Some(3));
+
+    drop(input);
+    assert_eq!(
+        std::io::read_to_string(errors).expect("text"),
+        "early\nlate\nalive\n"
+    );
+    assert!(host.explained().ends_with("backup\n  | early\n"));
+}
+
+#[test]
+#[ignore = "needs root"]
+fn the_last_lines_of_a_users_job_are_private_whatever_its_umask_is() {
+    let host = Host::new();
+    let script = r#"
+        cd "$1"; chmod 755 .; chmod 644 config.yaml; cp "$2" exporter
+        install -d -m 755 state state/runs; install -d -o 1234 state/runs/photos; umask 0
+        as() { id=$1; shift; setpriv --reuid "$id" --regid 1234 --clear-groups ./exporter --state-dir state --config config.yaml "$@"; }
+        as 1234 run --target photos -- sh -c 'echo hunter2 >&2; exit 1' 2>/dev/null
+        as 1235 explain backup --web.listen-address 127.0.0.1:1"#;
+    let other = Command::new("sh")
+        .args([
+            "-c",
+            script,
+            "sh",
+            &host.path(""),
+            env!("CARGO_BIN_EXE_gjallarhorn-exporter"),
+        ])
+        .output()
+        .expect("sh");
+    let text = String::from_utf8_lossy(&other.stdout);
+    assert!(
+        text.contains("exit code 1") && text.ends_with("are private. Run this with sudo.\n"),
+        "{other:?}"
+    );
+    assert!(!text.contains("hunter2"), "{text}");
+
+    let files = std::fs::read_dir(host.path("state/runs/photos")).expect("the records");
+    let files = files.map(|file| file.and_then(|file| file.metadata()).expect("a file"));
+    let mut modes = Vec::from_iter(files.map(|file| (file.uid(), file.mode() & 0o777)));
+    modes.sort_unstable();
+    assert_eq!(modes, [(1234, 0o600), (1234, 0o644)]);
+    assert!(host.explained().ends_with("  | hunter2\n"));
 }

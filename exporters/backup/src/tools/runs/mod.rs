@@ -19,6 +19,7 @@ use crate::model::read_back::Wanted;
 use crate::model::{Backup, Item, Outcome, Reading};
 
 pub(crate) mod history;
+pub(crate) mod output;
 pub(crate) mod parse;
 pub(crate) mod pings;
 
@@ -49,9 +50,11 @@ impl Source for History {
         let entries = History::read(self).map_err(|failure| match failure.kind {
             FailureKind::Denied => {
                 let folder = self.folder().display();
-                failure
-                    .again()
-                    .because(format!("run `sudo chmod -R a+rX {folder}`"))
+                // The last lines of jobs stay private.
+                failure.again().because(format!(
+                    "run `sudo find {folder} ! -name '*{}' ! -type l -exec chmod a+rX {{}} +`",
+                    output::ENDING
+                ))
             }
             _ => failure,
         })?;
@@ -67,7 +70,10 @@ pub(crate) fn add_verification(reading: &mut Reading, history: &History) {
             let recorded = item(&entries);
             for item in reading.items.values_mut() {
                 item.verified = item.verified.max(recorded.verified);
-                item.verify_failed = item.verify_failed.max(recorded.verify_failed);
+                if recorded.verify_failed > item.verify_failed {
+                    item.verify_failed = recorded.verify_failed;
+                    item.exit_codes.verify = recorded.exit_codes.verify;
+                }
             }
         }
         Err(failure) => reading.leave_out(
@@ -105,17 +111,23 @@ fn item(entries: &[Entry]) -> Item {
             }
             (None, _) => continue,
         };
+        let exit_code = entry.run.end.and_then(|end| end.exit_code);
         match entry.run.event {
             Event::Backup => {
                 if newest_end <= Some(backup.finished) {
                     (newest_end, item.problem) = (Some(backup.finished), entry.run.problem());
+                    item.exit_codes.backup = exit_code;
                 }
                 item.backups.push(backup);
             }
             Event::Verify if backup.is_good() => {
-                (item.verified, item.verify_failed) = (Some(backup.finished), None)
+                (item.verified, item.verify_failed) = (Some(backup.finished), None);
+                item.exit_codes.verify = None;
             }
-            Event::Verify => item.verify_failed = Some(backup.finished),
+            Event::Verify => {
+                item.verify_failed = Some(backup.finished);
+                item.exit_codes.verify = exit_code;
+            }
         }
     }
     item

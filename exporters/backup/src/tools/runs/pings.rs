@@ -10,7 +10,7 @@ use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use gjallarhorn_service::http::{Answer, Head, HeaderValue, Method, Reply, header};
+use gjallarhorn_service::http::{Answer, Bytes, HeaderValue, Method, Reply, Request, header};
 use gjallarhorn_service::role::{Nudge, Poll};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::worker::Worker;
@@ -69,6 +69,8 @@ struct Received {
     nudge: Nudge,
     signal: Signal,
     run_id: String,
+    /// The end of its body, which may have secrets.
+    output: Bytes,
     at: Timestamp,
 }
 
@@ -144,8 +146,8 @@ impl Pings {
     }
 
     /// The answer to a request; `None` if it is no ping, or has the wrong key.
-    pub(crate) fn answer(self: &Arc<Self>, head: &Head, now: Timestamp) -> Option<Reply> {
-        let ping = Ping::parse(head.path(), head.uri.query())?;
+    pub(crate) fn answer(self: &Arc<Self>, request: &Request, now: Timestamp) -> Option<Reply> {
+        let ping = Ping::parse(request.head.path(), request.head.uri.query())?;
         let is_right = lock(&self.key)
             .as_ref()?
             .reveal()
@@ -154,7 +156,7 @@ impl Pings {
         if !bool::from(is_right) {
             return None;
         }
-        let accepted = self.accept(head, &ping, now);
+        let accepted = self.accept(request, &ping, now);
         let pings = Arc::clone(self);
         Some(Box::pin(async move {
             match accepted {
@@ -165,8 +167,8 @@ impl Pings {
     }
 
     /// Puts a ping with the right key among those to be written, or says what is wrong with it.
-    fn accept(&self, head: &Head, ping: &Ping<'_>, now: Timestamp) -> Result<(), Answer> {
-        if ![Method::GET, Method::HEAD, Method::POST].contains(&head.method) {
+    fn accept(&self, request: &Request, ping: &Ping<'_>, now: Timestamp) -> Result<(), Answer> {
+        if ![Method::GET, Method::HEAD, Method::POST].contains(&request.head.method) {
             return Err(Answer::text(405, "use GET, HEAD or POST\n"));
         }
         let Some(target) = self.targets.get(ping.slug) else {
@@ -203,6 +205,7 @@ impl Pings {
             nudge,
             signal,
             run_id,
+            output: request.body.clone(),
             at: now,
         });
         Ok(())
@@ -236,7 +239,9 @@ impl Target {
 fn write(pings: Vec<Received>) -> Result<(), String> {
     let mut outcome = Ok(());
     for ping in pings {
-        let written: io::Result<()> = ping.history.ping(ping.signal, ping.run_id, ping.at);
+        let written: io::Result<()> =
+            ping.history
+                .ping(ping.signal, ping.run_id, &ping.output, ping.at);
         if let Err(error) = written {
             let folder = ping.history.folder().display();
             tracing::error!(%folder, %error, "cannot record a ping");

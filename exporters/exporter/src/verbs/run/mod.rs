@@ -1,6 +1,7 @@
 //! `run`: runs a backup job as if it had been started directly, and records it for the exporter.
 
 mod process;
+mod stderr;
 
 use std::fs;
 use std::io::{self, Write as _};
@@ -24,21 +25,19 @@ const NOT_STARTED: u8 = 126;
 pub(super) fn run(options: &Options, job: &Job) -> anyhow::Result<ExitCode> {
     warn_if_not_watched(options, job);
     let record = start_record(options, job);
-    let exit_code = process::run(&job.command).unwrap_or_else(|error| {
-        warn(&format!(
-            "cannot start {}: {error}",
-            job.command
-                .first()
-                .map_or("".into(), |word| word.to_string_lossy())
-        ));
-        if error.kind() == io::ErrorKind::NotFound {
-            NOT_FOUND
-        } else {
-            NOT_STARTED
-        }
+    let (exit_code, output) = process::run(&job.command).unwrap_or_else(|error| {
+        let program = job.command.first().map(|word| word.to_string_lossy());
+        let why = format!("cannot start {}: {error}", program.unwrap_or_default());
+        warn(&why);
+        let exit_code = match error.kind() {
+            io::ErrorKind::NotFound => NOT_FOUND,
+            _ => NOT_STARTED,
+        };
+        (exit_code, why.into_bytes())
     });
+
     if let Some(record) = record
-        && let Err(error) = record.end(exit_code.into(), Timestamp::now())
+        && let Err(error) = record.end(exit_code.into(), &output, Timestamp::now())
     {
         warn(&format!(
             "cannot record that the job has ended, it will be shown as failed: {error}"

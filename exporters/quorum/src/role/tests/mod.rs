@@ -104,7 +104,9 @@ impl TestRole {
             headers: HeaderMap::new(),
             peer,
         };
-        let mut reply = self.role.answer(&head, now)?;
+        let body = gjallarhorn_service::http::Bytes::new();
+        let request = gjallarhorn_service::http::Request { head, body };
+        let mut reply = self.role.answer(&request, now)?;
         // No thread runs the polls here, so the time is paused and every wait for them ends at
         // once.
         let runtime = tokio::runtime::Builder::new_current_thread()

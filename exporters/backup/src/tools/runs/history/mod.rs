@@ -15,6 +15,7 @@ use gjallarhorn_service::whole_file::{Access, DRAFT_ENDING, Draft};
 use gjallarhorn_service::{Failure, Timestamp, bounded};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
+use super::output;
 use super::parse::exit_code::{self, Origin};
 use super::parse::ping::Signal;
 use super::parse::run::{End, Event, Reporter, Run};
@@ -53,6 +54,8 @@ pub struct Entry {
 #[derive(Debug)]
 pub struct OpenRun {
     history: History,
+    /// The name of its record.
+    name: String,
     file: File,
     origin: Origin,
     began: Timestamp,
@@ -82,9 +85,11 @@ impl History {
             Err(failure) if failure.is_absent() => return Ok(Vec::new()),
             names => names?,
         };
-        let records = names
-            .into_iter()
-            .filter(|name| !name.ends_with(DRAFT_ENDING) && !name.ends_with(UNFINISHED));
+        let records = names.into_iter().filter(|name| {
+            ![DRAFT_ENDING, UNFINISHED, output::ENDING]
+                .iter()
+                .any(|ending| name.ends_with(ending))
+        });
         records
             .filter_map(|name| self.entry(name).transpose())
             .collect()
@@ -128,6 +133,7 @@ impl History {
         };
         Ok(OpenRun {
             file: self.create(&run, now)?,
+            name: record_name(now),
             history: self.clone(),
             origin,
             began: now,
@@ -135,11 +141,17 @@ impl History {
     }
 
     /// Records what a job has reported by a ping. `run_id` is the id that it chose for this run, or
-    /// empty.
+    /// empty. `output` is kept if the run did not end well.
     ///
     /// # Errors
     /// As the system says; `other` if the history cannot be read.
-    pub fn ping(&self, signal: Signal, run_id: String, now: Timestamp) -> io::Result<()> {
+    pub fn ping(
+        &self,
+        signal: Signal,
+        run_id: String,
+        output: &[u8],
+        now: Timestamp,
+    ) -> io::Result<()> {
         let (outcome, exit_code) = match signal {
             Signal::Log => return Ok(()),
             Signal::Start => {
@@ -160,9 +172,9 @@ impl History {
             .iter()
             .rfind(is_open)
             .and_then(|entry| Some((entry, age(entry.run.started?, now)?)));
-        let (mut file, took) = match open {
-            Some((entry, took)) => (self.reopen(&entry.name)?, Some(took)),
-            None => (self.create(&pinged(run_id), now)?, None),
+        let (mut file, name, took) = match open {
+            Some((entry, took)) => (self.reopen(&entry.name)?, entry.name.clone(), Some(took)),
+            None => (self.create(&pinged(run_id), now)?, record_name(now), None),
         };
         file.write_all(
             End {
@@ -174,7 +186,7 @@ impl History {
             .last_lines()
             .as_bytes(),
         )?;
-        self.prune_or_warn();
+        self.tidy_up(&name, outcome, output);
         Ok(())
     }
 
@@ -190,11 +202,17 @@ impl History {
     /// A new record, locked.
     fn create(&self, run: &Run, now: Timestamp) -> io::Result<File> {
         create_folder(&self.folder)?;
-        let name = format!("{:010}.{:09}", now.unix.as_secs(), now.unix.subsec_nanos());
-        Draft::new(&self.folder.join(name), run.first_lines(), Access::Public)?.commit()
+        let path = self.folder.join(record_name(now));
+        Draft::new(&path, run.first_lines(), Access::Public)?.commit()
     }
 
-    fn prune_or_warn(&self) {
+    /// What follows the end of a run. If it fails, the run is recorded all the same.
+    fn tidy_up(&self, name: &str, outcome: Outcome, output: &[u8]) {
+        if outcome != Outcome::Ok
+            && let Err(error) = output::keep(&self.folder.join(name), output)
+        {
+            tracing::warn!(%error, "cannot keep the last lines of a run");
+        }
         if let Err(failure) = self.prune() {
             tracing::warn!(error = chain(&failure), "cannot remove old records of runs");
         }
@@ -214,6 +232,8 @@ impl History {
         let old = entries.iter().take(entries.len().saturating_sub(KEPT));
         for entry in old.filter(|entry| !entry.is_alive && !last_good.contains(&Some(entry))) {
             let path = self.folder.join(&entry.name);
+            // Most runs have none.
+            let _ = fs::remove_file(output::beside(&path));
             fs::remove_file(&path).map_err(|error| Failure::io("remove", &path, error))?;
         }
         Ok(())
@@ -222,11 +242,11 @@ impl History {
 
 impl OpenRun {
     /// Records that the job has ended with an exit code, and removes the oldest records of its
-    /// history.
+    /// history. `output` is kept if the run did not end well.
     ///
     /// # Errors
     /// As the system says. Then nobody knows how the job ended, and it counts as failed.
-    pub fn end(self, exit_code: i32, now: Timestamp) -> io::Result<()> {
+    pub fn end(self, exit_code: i32, output: &[u8], now: Timestamp) -> io::Result<()> {
         let took = now.since(self.began);
         let outcome = self.origin.outcome(exit_code, took);
         let end = End {
@@ -237,9 +257,14 @@ impl OpenRun {
         };
         // Not synced: a backup that ended a moment before a power cut may not be whole either.
         (&self.file).write_all(end.last_lines().as_bytes())?;
-        self.history.prune_or_warn();
+        self.history.tidy_up(&self.name, outcome, output);
         Ok(())
     }
+}
+
+/// The name of the record that is created at this time.
+fn record_name(now: Timestamp) -> String {
+    format!("{:010}.{:09}", now.unix.as_secs(), now.unix.subsec_nanos())
 }
 
 /// A run that is reported by pings.

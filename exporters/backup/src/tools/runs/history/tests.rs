@@ -8,7 +8,7 @@ fn ended(history: &History, event: Event, began: u64, exit_code: i32) {
     history
         .start(event, Origin::of(&["rsync".to_owned()]), at(began))
         .unwrap()
-        .end(exit_code, at(began + 5))
+        .end(exit_code, b"said", at(began + 5))
         .unwrap();
 }
 
@@ -53,6 +53,9 @@ fn the_last_good_run_outlives_any_number_of_bad_ones() {
         .collect();
     assert_eq!(starts[..4], [1000, 1020, 1030, 2070]);
     assert_eq!(entries.len(), KEPT + 3);
+    // Only the bad ones have their last lines, which go with their records.
+    let files = bounded::list(history.folder(), 1000).unwrap();
+    assert_eq!(files.len(), KEPT + 3 + KEPT);
 }
 
 #[test]
@@ -60,8 +63,11 @@ fn pings_write_the_same_records() {
     const ID: &str = "123e4567-e89b-12d3-a456-426614174000";
     let state = tempfile::tempdir().unwrap();
     let history = History::new(state.path(), "photos");
-    let ping =
-        |signal, id: &str, seconds| history.ping(signal, id.to_owned(), at(seconds)).unwrap();
+    let ping = |signal, id: &str, seconds| {
+        history
+            .ping(signal, id.to_owned(), b"", at(seconds))
+            .unwrap()
+    };
     ping(Signal::Start, "", 1000);
     ping(Signal::Start, ID, 1100);
     ping(Signal::Log, "", 1200);

@@ -113,6 +113,12 @@ impl Run {
         text
     }
 
+    /// When it ended, or else when it started.
+    #[must_use]
+    pub(crate) fn last_sign(&self) -> Option<Timestamp> {
+        self.end.map(|end| end.at).or(self.started)
+    }
+
     /// What went wrong, in words; `None` if it ended well.
     #[must_use]
     pub fn problem(&self) -> Option<String> {
