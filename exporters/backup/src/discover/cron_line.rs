@@ -15,6 +15,13 @@ const BEFORE_NAMES: &str =
     "- -u -U -n -c --user --tag --host exec su pg_dump mysqldump mariadb-dump rsnapshot";
 /// Options with one of these in their name may be followed by a secret.
 const SECRET: [&str; 6] = ["auth", "cred", "key", "pass", "secret", "token"];
+/// Ends of a line that keep cron from mailing the job's errors.
+const SILENCERS: [&str; 4] = [
+    " >/dev/null 2>&1",
+    " > /dev/null 2>&1",
+    " 2>/dev/null",
+    " 2> /dev/null",
+];
 /// Stands for what is not shown.
 const REST: &str = "…";
 
@@ -31,12 +38,23 @@ impl CronLine<'_> {
     /// What to do, a line each. `{name}` stands for the target; `exporter` is the command that
     /// starts this program.
     pub(super) fn advice(&self, exporter: &str) -> Vec<String> {
-        let (outline, is_root) = (shell::outline(self.command), self.user == "root");
-        let shown = shown(self.command);
+        // Inside the quotes of a shell, this would hide the job's errors from `run`.
+        let silenced = SILENCERS
+            .iter()
+            .find_map(|end| self.command.trim_end().strip_suffix(end));
+        let (own, silencer) = self
+            .command
+            .split_at(silenced.unwrap_or(self.command).len());
+        let (outline, is_root) = (shell::outline(own), self.user == "root");
+        let shown = shown(own);
+        let silencer = if shown.ends_with(REST) || own.contains('#') {
+            ""
+        } else {
+            silencer.trim_end()
+        };
         // What the shell of cron does, it would do as root.
         let needs_shell = outline.is_compound
-            || (!is_root
-                && (outline.has_redirection || self.command.contains(['$', '~', '*', '`'])));
+            || (!is_root && (outline.has_redirection || own.contains(['$', '~', '*', '`'])));
         let command = match needs_shell {
             true => format!("bash -o pipefail -c '{}'", shown.replace('\'', r"'\''")),
             false => shown.clone(),
@@ -59,7 +77,7 @@ impl CronLine<'_> {
             }
         };
         let line = format!(
-            "  {}{user} {exporter} run --target {{name}} -- {as_user}{command}",
+            "  {}{user} {exporter} run --target {{name}} -- {as_user}{command}{silencer}",
             self.schedule
         );
         let rest = shown
@@ -124,7 +142,7 @@ fn is_harmless(word: &str, before: &str) -> bool {
 }
 
 /// Whether a word is a path, a dataset, or an address without a password.
-fn is_place(word: &str) -> bool {
+pub(super) fn is_place(word: &str) -> bool {
     let is_plain = word
         .chars()
         .all(|letter| letter.is_alphanumeric() || "/._-~*$({}):@".contains(letter));

@@ -37,7 +37,7 @@ const BY_HAND: &str = "/usr/local/bin/gjallarhorn-exporter";
 pub(crate) struct Job {
     /// The file that starts it.
     pub(crate) file: String,
-    /// What people call it.
+    /// The name of that file or of its program.
     pub(crate) name: String,
     pub(crate) times: Times,
     pub(crate) work: Work,
@@ -137,13 +137,14 @@ impl Search<'_> {
             .split_once('@')
             .map_or("", |(_, rest)| rest.trim_end_matches(".service"));
         let work = self.service(&unit, instance);
-        self.add(
-            name,
-            short,
-            times.unwrap_or(Times::Unknown),
-            work,
-            self.before("the command in `ExecStart=`"),
-        );
+        let mut advice = self.before(&format!(
+            "the command in `ExecStart=` (`sudo systemctl edit --full {service}`)"
+        ));
+        // Only root can record a run. `!` keeps all limits of the unit except its user.
+        if let Some(user) = unit.get("Service", "User").filter(|user| *user != "root") {
+            advice[1] = format!("  !{} /sbin/runuser -u {user} --", advice[1].trim_start());
+        }
+        self.add(name, short, times.unwrap_or(Times::Unknown), work, advice);
         Ok(())
     }
 
@@ -281,6 +282,7 @@ impl Search<'_> {
         if !work.programs.is_empty()
             || !work.repositories.is_empty()
             || !work.recorded_as.is_empty()
+            || !work.pinged.is_empty()
         {
             let program = work.programs.first().copied().unwrap_or("backup");
             let name = if name.is_empty() { program } else { name }.to_owned();

@@ -2,15 +2,17 @@
 //! configuration that watches them.
 //!
 //! - [`jobs`]: timers of systemd and lines of cron that make backups. [`script`]: what their
-//!   commands do. [`parse`]: the syntax of all three.
+//!   commands do. [`copies`]: where their backups go. [`parse`]: the syntax of all three.
 //! - [`folders`]: restic repositories. [`zfs`]: datasets of ZFS with snapshots. [`cluster`]:
 //!   backups of Kubernetes.
+//! - [`watched`]: the jobs that have a target.
 //! - [`proposals`]: the targets for jobs and repositories. [`section`]: the text.
 //!
 //! Of a command only the name of its program is printed, the address of its repository without the
 //! user, and the names of files: the rest may contain passwords. [`cron_line`] shows a line of cron
 //! as far as it cannot.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::sync::{Arc, Mutex};
@@ -22,9 +24,12 @@ use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
 use crate::config::Config;
-use crate::tools::Paths;
+use crate::tools::runs::history::History;
+use crate::tools::runs::parse::run::Event;
+use crate::tools::{Paths, SourceConfig};
 
 mod cluster;
+mod copies;
 mod covers;
 mod cron_line;
 mod folders;
@@ -36,12 +41,14 @@ mod script;
 mod section;
 #[cfg(test)]
 mod tests;
+mod watched;
 mod zfs;
 
 use jobs::Job;
 use proposal::Proposal;
 
-pub(crate) use section::NewTarget;
+pub(crate) use section::{Comparison, NewTarget};
+pub use watched::Unreported;
 
 /// How long all searches together may take.
 const DEADLINE: Duration = Duration::from_secs(30);
@@ -58,6 +65,8 @@ pub(crate) struct Findings {
     /// The file systems of this machine.
     pub(crate) mounts: Vec<Mount>,
     pub(crate) others: Vec<Proposal>,
+    /// The targets with `runs` that have no record of a backup.
+    pub(crate) never_reported: BTreeSet<String>,
     /// What could not be read, and why.
     pub(crate) unread: Vec<String>,
     /// Whether a permission was missing for some of that.
@@ -77,8 +86,9 @@ fn unread(findings: &Shared, failure: &Failure) {
 /// One search, and what it looks through.
 type Search = (&'static str, fn(&Paths, &Shared));
 
+const JOBS: Search = ("the timers of systemd and the files of cron", jobs::search);
 const SEARCHES: [Search; 4] = [
-    ("the timers of systemd and the files of cron", jobs::search),
+    JOBS,
     ("the directories of this machine", folders::search),
     ("the snapshots of ZFS", zfs::search),
     ("the cluster", cluster::search),
@@ -88,16 +98,40 @@ const SEARCHES: [Search; 4] = [
 /// watches those which `config` does not have yet. Blocks for at most half a minute.
 #[must_use]
 pub(crate) fn text(config: &Config, root: &Path, state: &Path) -> String {
-    section::text(search(root, state), config)
+    section::text(search(&SEARCHES, config, root, state), config)
 }
 
 /// The same, as single targets.
 #[must_use]
-pub(crate) fn targets(config: &Config, root: &Path, state: &Path) -> Vec<NewTarget> {
-    section::compare(search(root, state), config).new
+pub(crate) fn targets(config: &Config, root: &Path, state: &Path) -> Comparison {
+    section::compare(search(&SEARCHES, config, root, state), config)
 }
 
-fn search(root: &Path, state: &Path) -> Findings {
+/// For the verbs `setup` and `check`: the jobs that still have to be changed. Blocks for at most
+/// half a minute.
+#[must_use]
+pub fn unreported(config: &Config, root: &Path, state: &Path) -> Unreported {
+    if never_reported(config, state).is_empty() {
+        return Unreported::default();
+    }
+    watched::settle(&mut search(&[JOBS], config, root, state), config).1
+}
+
+/// A target whose records this user may not read is not among them.
+fn never_reported(config: &Config, state: &Path) -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
+    for (name, target) in &config.targets {
+        if matches!(target.source, SourceConfig::Runs(_))
+            && let Ok(entries) = History::new(state, name).read()
+            && entries.iter().all(|entry| entry.run.event != Event::Backup)
+        {
+            names.insert(name.clone());
+        }
+    }
+    names
+}
+
+fn search(searches: &[Search], config: &Config, root: &Path, state: &Path) -> Findings {
     let paths = Paths {
         root: root.to_owned(),
         state: state.to_owned(),
@@ -105,7 +139,7 @@ fn search(root: &Path, state: &Path) -> Findings {
     };
     let findings = Arc::new(Shared::default());
     let (sender, ended) = channel();
-    for (about, search) in SEARCHES {
+    for &(about, search) in searches {
         let (paths, findings, sender) = (paths.clone(), Arc::clone(&findings), sender.clone());
         thread::spawn(move || {
             search(&paths, &findings);
@@ -114,7 +148,7 @@ fn search(root: &Path, state: &Path) -> Findings {
     }
     drop(sender);
     let began = Timestamp::now();
-    let mut running: Vec<&str> = SEARCHES.iter().map(|(about, _)| *about).collect();
+    let mut running: Vec<&str> = searches.iter().map(|(about, _)| *about).collect();
     while !running.is_empty() {
         match ended.recv_timeout(DEADLINE.saturating_sub(began.elapsed())) {
             Ok(about) => running.retain(|one| *one != about),
@@ -122,6 +156,7 @@ fn search(root: &Path, state: &Path) -> Findings {
         }
     }
     let mut findings = std::mem::take(&mut *lock(&findings));
+    findings.never_reported = never_reported(config, state);
     findings.unread.extend(
         running
             .iter()

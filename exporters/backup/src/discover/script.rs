@@ -6,9 +6,12 @@ use std::rc::Rc;
 use gjallarhorn_host::root::Root;
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 
+use super::copies::{self, Copy};
 use super::covers::{self, Original};
+use super::cron_line::is_place;
 use super::parse::backup_program::{self, Repository, option};
-use super::parse::shell::{self, Variables};
+use super::parse::data::{self, Destination};
+use super::parse::shell::{self, Output, Variables};
 use super::parse::wrapper::{Command, wrapped};
 use crate::stores::Address;
 
@@ -23,6 +26,8 @@ const CREDENTIALS: [&str; 2] = ["AWS_SECRET_ACCESS_KEY", "RESTIC_REST_PASSWORD"]
 const PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /// Where the distribution has its scripts.
 const OF_SYSTEM: [&str; 5] = ["/bin/", "/lib/", "/sbin/", "/snap/", "/usr/"];
+/// borgmatic pings by itself if this file says so.
+const BORGMATIC: &str = "/etc/borgmatic/config.yaml";
 /// The backends of restic that the exporter cannot read.
 pub(super) const UNREADABLE: [&str; 6] = ["azure:", "b2:", "gs:", "rclone:", "sftp:", "swift:"];
 
@@ -31,11 +36,15 @@ pub(super) const UNREADABLE: [&str; 6] = ["azure:", "b2:", "gs:", "rclone:", "sf
 pub(crate) struct Work {
     /// The programs that it runs, other than restic with a repository that shows when it ran.
     pub(crate) programs: BTreeSet<&'static str>,
+    /// The commands of these programs.
+    pub(crate) copies: Vec<Copy>,
+    /// What people call the data that restic stores.
+    pub(crate) data_of_restic: Option<String>,
     /// What these programs copy whole.
     pub(crate) originals: Vec<Original>,
     /// The repositories of restic that it writes to.
     pub(crate) repositories: Vec<Repository>,
-    /// Those that get no snapshot when nothing has changed.
+    /// Those that do not show whether it ran: without a password, or without a new snapshot.
     pub(crate) quiet: Vec<String>,
     /// Why restic is among the programs.
     pub(crate) reasons: BTreeSet<String>,
@@ -43,6 +52,10 @@ pub(crate) struct Work {
     pub(crate) group_by: Option<String>,
     /// The targets as which `gjallarhorn-exporter run` records it.
     pub(crate) recorded_as: BTreeSet<String>,
+    /// The last parts of the addresses that it pings.
+    pub(crate) pinged: BTreeSet<String>,
+    /// The files that it touches, which may be markers.
+    pub(crate) touched: BTreeSet<String>,
     /// The file with the credentials for a server, if it has read one.
     pub(crate) credentials_file: Option<String>,
     /// Whether a program is one of several commands in a script, which may end well when the
@@ -59,6 +72,19 @@ struct Place {
     is_of_system: bool,
     /// In a container or on another host.
     is_elsewhere: bool,
+}
+
+impl Place {
+    /// The whole path of a file; `None` if it is not on this host.
+    fn path(self, file: &str, variables: &Variables) -> Option<String> {
+        (!self.is_elsewhere).then(|| absolute(file, variables))
+    }
+}
+
+/// The target in an address such as `http://odin:19134/ping/KEY/photos/start`.
+fn pinged(word: &str) -> Option<String> {
+    let (_, rest) = word.split_once("/ping/")?;
+    rest.split(['/', '?', '"', '\'']).nth(1).map(str::to_owned)
 }
 
 /// The repository with its address as the configuration shows it. `None` if the exporter cannot
@@ -129,8 +155,20 @@ impl<'r> Scripts<'r> {
                 depth: place.depth + 1,
                 ..place
             };
-            shell::commands(text, variables, |words, variables| {
-                self.command(words, variables, work, place)
+            // The first of the copies that are in the current pipe.
+            let mut piped = None;
+            shell::commands_with_output(text, variables, |words, variables, output| {
+                let count = work.copies.len();
+                self.command(words, variables, work, place);
+                if *output == Output::Word {
+                    return;
+                }
+
+                let first = piped.filter(|_| copies::is_filter(words)).unwrap_or(count);
+                copies::follow(&mut work.copies[first..], output, |file| {
+                    place.path(file, variables)
+                });
+                piped = (*output == Output::Pipe).then_some(first);
             });
         }
     }
@@ -142,6 +180,12 @@ impl<'r> Scripts<'r> {
         work: &mut Work,
         mut place: Place,
     ) {
+        work.pinged
+            .extend(words.iter().filter_map(|word| pinged(word)));
+        // runitor's.
+        work.pinged
+            .extend(option(words, &["-slug", "--slug"]).map(str::to_owned));
+
         while let Some(inner) = wrapped(words) {
             work.recorded_as
                 .extend(backup_program::recorded_as(words).map(str::to_owned));
@@ -163,20 +207,16 @@ impl<'r> Scripts<'r> {
                 Command::Words(next) => words = next,
             }
         }
+
+        if !place.is_elsewhere {
+            copies::forget_moved(&mut work.copies, words, |file| absolute(file, variables));
+        }
         let words_of: Vec<&str> = words.iter().map(String::as_str).collect();
         match (backup_program::find(words), &words_of[..]) {
             (Some((program, _)), _)
                 if place.is_of_system && backup_program::is_general(program) => {}
             (Some((program, arguments)), _) => {
-                if !["restic", "rustic"].contains(&program)
-                    || !self.restic(arguments, variables, work, place)
-                {
-                    work.programs.insert(program);
-                    if !place.is_elsewhere {
-                        work.originals.extend(covers::originals(program, arguments));
-                    }
-                    work.is_in_script |= place.is_in_script;
-                }
+                self.backup(program, arguments, variables, work, place)
             }
             _ if place.is_elsewhere => {}
             (None, [".", file, ..] | ["source", file, ..]) => {
@@ -186,6 +226,7 @@ impl<'r> Scripts<'r> {
             (None, ["cat" | "grep", .., file]) if file.ends_with("env") => {
                 self.source(file, variables, work, place)
             }
+            (None, ["touch", .., file]) => _ = work.touched.insert(absolute(file, variables)),
             (None, ["cd", folder]) => variables.set("PWD", &absolute(folder, variables)),
             (None, [program, ..]) if !backup_program::is_known(program) => {
                 self.script(words, variables, work, place)
@@ -194,14 +235,46 @@ impl<'r> Scripts<'r> {
         }
     }
 
-    /// Notes the repository of a backup with restic. Returns whether that shows when the job ran.
+    /// Notes a command that makes a backup.
+    fn backup(
+        &mut self,
+        program: &'static str,
+        arguments: &[String],
+        variables: &Variables,
+        work: &mut Work,
+        place: Place,
+    ) {
+        let mut copy = Copy::of(program, arguments, |file| place.path(file, variables));
+        if ["restic", "rustic"].contains(&program) {
+            let Some(destination) = self.restic(arguments, variables, work, place) else {
+                return;
+            };
+            copy.destination = destination;
+        }
+        if program == "borgmatic" {
+            let settings = self.read(option(arguments, &["-c", "--config"]).unwrap_or(BORGMATIC));
+            let lines = settings.iter().flat_map(|text| text.lines());
+            let set = lines.filter(|line| !line.trim_start().starts_with('#'));
+            work.pinged
+                .extend(set.flat_map(str::split_whitespace).filter_map(pinged));
+        }
+
+        work.programs.insert(program);
+        work.copies.push(copy);
+        if !place.is_elsewhere {
+            work.originals.extend(covers::originals(program, arguments));
+        }
+        work.is_in_script |= place.is_in_script;
+    }
+
+    /// Notes the repository of a backup with restic. Returns `None` if that shows when the job ran.
     fn restic(
         &mut self,
         arguments: &[String],
         variables: &Variables,
         work: &mut Work,
         place: Place,
-    ) -> bool {
+    ) -> Option<Destination> {
         let mut variables = variables.clone();
         let file = option(arguments, &["--repository-file"])
             .or_else(|| variables.get("RESTIC_REPOSITORY_FILE"));
@@ -217,7 +290,7 @@ impl<'r> Scripts<'r> {
         );
         let repository = backup_program::repository(arguments, &variables).and_then(readable);
         let Some(repository) = repository.filter(|_| !place.is_elsewhere) else {
-            return false;
+            return Some(Destination::Unknown);
         };
         if arguments.iter().any(|word| word == "--skip-if-unchanged") {
             work.reasons.insert(
@@ -225,13 +298,23 @@ impl<'r> Scripts<'r> {
                     .to_owned(),
             );
             work.quiet.push(repository.address);
-            return false;
+            return Some(Destination::Unknown);
         }
+        if repository.password_file.is_none() {
+            work.reasons.insert(format!(
+                "No password file was found for {}. A target with `restic` and `password-file` would also read it back.",
+                repository.address
+            ));
+            work.quiet.push(repository.address.clone());
+            return Some(Destination::Place(repository.address));
+        }
+
+        work.data_of_restic = data::name("restic", arguments, is_place);
         let group_by = option(arguments, &["-g", "--group-by"])
             .filter(|by| !by.contains('$') && *by != "host,paths");
         work.group_by = group_by.map(str::to_owned).or(work.group_by.take());
         work.repositories.push(repository);
-        true
+        None
     }
 
     /// Reads the script that a command starts.

@@ -6,7 +6,8 @@ use std::fmt::Write as _;
 use gjallarhorn_service::config::{ConfigError, parse};
 
 use super::jobs::Times;
-use super::proposal::{Proposal, scalar};
+use super::proposal::{Proposal, clean, scalar};
+use super::watched::{self, Unreported};
 use super::{Findings, proposals};
 use crate::config::{Config, Target};
 
@@ -41,29 +42,48 @@ pub(crate) struct NewTarget {
 
 /// What was found, compared with the configuration.
 #[derive(Default)]
-pub(super) struct Comparison {
-    pub(super) new: Vec<NewTarget>,
+pub(crate) struct Comparison {
+    pub(crate) new: Vec<NewTarget>,
+    /// What a backup lacks for which no target can be proposed, a line each.
+    pub(crate) lacking: Vec<String>,
+    unreported: Unreported,
     /// The targets of the configuration that were found.
     watched: BTreeSet<String>,
     unread: Vec<String>,
 }
 
 /// Compares what was found with the targets in `config`.
-pub(super) fn compare(findings: Findings, config: &Config) -> Comparison {
-    let mut proposals = proposals::of_jobs(&findings);
+pub(super) fn compare(mut findings: Findings, config: &Config) -> Comparison {
+    let (watched, unreported) = watched::settle(&mut findings, config);
+    let closed = Vec::from_iter(proposals::without_job(&findings).cloned());
+    let mut proposals = proposals::of_jobs(&findings, &watched);
     proposals.extend(findings.others);
     let mut names: BTreeSet<String> = config.targets.keys().cloned().collect();
     let mut comparison = Comparison {
+        watched,
+        unreported,
         unread: findings.unread,
         ..Comparison::default()
     };
+
+    for folder in closed {
+        match config
+            .targets
+            .iter()
+            .find(|(_, known)| location(known) == folder)
+        {
+            Some((name, _)) => _ = comparison.watched.insert(name.clone()),
+            None => comparison.lacking.extend(password_advice(&folder)),
+        }
+    }
+
     for proposal in proposals {
         match proposal.target() {
             Ok(target) => {
                 match config
                     .targets
                     .iter()
-                    .find(|(name, known)| proposal.is_watched_by(&target, name, known))
+                    .find(|(_, known)| proposal.is_watched_by(&target, known))
                 {
                     Some((name, _)) => _ = comparison.watched.insert(name.clone()),
                     None => comparison.new.push(proposal.named(&mut names, &target)),
@@ -77,12 +97,33 @@ pub(super) fn compare(findings: Findings, config: &Config) -> Comparison {
     comparison
 }
 
+fn location(target: &Target) -> String {
+    target.source.location().trim_end_matches('/').to_owned()
+}
+
+/// For a repository whose password is not known.
+fn password_advice(folder: &str) -> [String; 2] {
+    let name = clean(folder.rsplit('/').next().unwrap_or_default());
+    let folder = serde_json::Value::from(folder);
+    [
+        format!(
+            "The restic repository {folder} cannot be read without its password. To watch it, add:"
+        ),
+        format!(
+            "  {}: {{restic: {{repository: {folder}, password-file: FILE}}, every: 24h}}",
+            scalar(&name)
+        ),
+    ]
+}
+
 /// The section for everything that was found and is not in `config`. Everything in it that is not
 /// YAML is a comment.
 pub(super) fn text(findings: Findings, config: &Config) -> String {
     let is_denied = findings.is_denied;
     let Comparison {
         new,
+        lacking,
+        unreported,
         watched,
         unread,
     } = compare(findings, config);
@@ -90,11 +131,28 @@ pub(super) fn text(findings: Findings, config: &Config) -> String {
         .iter()
         .map(|target| format!("\n{}", target.yaml))
         .collect();
-    let mut out = if section.is_empty() {
+    let mut out = if !section.is_empty() {
+        format!("{FOUND}backup:\n  targets:\n{section}")
+    } else if lacking.is_empty() && !unreported.is_certain {
         NOTHING.to_owned()
     } else {
-        format!("{FOUND}backup:\n  targets:\n{section}")
+        String::new()
     };
+
+    if !lacking.is_empty() {
+        out.push('\n');
+    }
+    for line in lacking
+        .iter()
+        .map(String::as_str)
+        .chain(unreported.text.lines())
+    {
+        if line.is_empty() {
+            out.push('\n');
+        } else {
+            comment(line, "", &mut out);
+        }
+    }
     if !watched.is_empty() {
         comment(
             &format!("\nWatched already: {}.", Vec::from_iter(watched).join(", ")),
@@ -133,6 +191,22 @@ fn comment(text: &str, indent: &str, out: &mut String) {
     let _ = writeln!(out, "{before}{indent}# {}", text.replace(is_break, "?"));
 }
 
+/// The settings of a target for these times.
+pub(super) fn schedule_lines(times: &Times) -> Vec<String> {
+    match times {
+        Times::Cron(expression, zone) => {
+            let mut lines = vec![format!("cron: {}", scalar(expression))];
+            lines.extend(
+                zone.iter()
+                    .map(|zone| format!("timezone: {}", scalar(zone))),
+            );
+            lines
+        }
+        Times::Every(every) => vec![format!("every: {every}")],
+        Times::Unknown => vec!["every: 24h  # a guess: how often is it made?".to_owned()],
+    }
+}
+
 impl Proposal {
     /// What the configuration makes of it.
     fn target(&self) -> Result<Target, ConfigError> {
@@ -140,17 +214,11 @@ impl Proposal {
     }
 
     /// Whether a target of the configuration watches the same.
-    fn is_watched_by(&self, target: &Target, name: &str, known: &Target) -> bool {
-        let location = |target: &Target| target.source.location().trim_end_matches('/').to_owned();
-        let is_same = if self.kind == "runs" {
-            // It was given a number, because another proposal had its name.
-            let number = name.strip_prefix(&format!("{}-", self.name));
-            let is_numbered = number.is_some_and(|number| number.parse::<u32>().is_ok());
-            self.name == name || (is_numbered && known.schedule == target.schedule)
-        } else {
-            location(target) == location(known)
-        };
-        is_same && known.source.kind() == self.kind
+    fn is_watched_by(&self, target: &Target, known: &Target) -> bool {
+        // The jobs that the configuration watches are not among the proposals.
+        !["files", "runs"].contains(&self.kind)
+            && known.source.kind() == self.kind
+            && location(target) == location(known)
     }
 
     /// The target, with a name that is not among `names`.
@@ -194,20 +262,7 @@ impl Proposal {
                 .iter()
                 .map(|(key, value)| format!("  {key}: {value}")),
         );
-        match &self.times {
-            Some(Times::Cron(expression, zone)) => {
-                lines.push(format!("cron: {}", scalar(expression)));
-                lines.extend(
-                    zone.iter()
-                        .map(|zone| format!("timezone: {}", scalar(zone))),
-                );
-            }
-            Some(Times::Every(every)) => lines.push(format!("every: {every}")),
-            Some(Times::Unknown) => {
-                lines.push("every: 24h  # a guess: how often is it made?".to_owned())
-            }
-            None => {}
-        }
+        lines.extend(self.times.iter().flat_map(schedule_lines));
         lines.extend(self.settings.iter().cloned());
         lines
     }

@@ -1,20 +1,13 @@
 //! Proposes the backups of this host that are not watched yet, and adds those that the user chooses
 //! to the configuration.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 
-use gjallarhorn_service::config::parse;
 use gjallarhorn_service::setup::{ConfigFile, Edit, Setup, SetupError, indented};
 
 use super::edit;
-use crate::config::{Config, Target};
+use crate::config::Config;
 use crate::discover::{self, NewTarget};
-use crate::tools::SourceConfig;
-
-const CHANGE_THE_JOB: &str = "
-A target with `runs` learns of a backup only from its job. `setup` changes no job. If the comment above shows a change, make it now.
-";
 
 /// Looks for backups, asks which of them to watch, and returns the new configuration file; `None`
 /// if it stays as it is. If it may not ask, the proposals are only printed: nobody can guess which
@@ -23,7 +16,11 @@ pub(crate) fn add(
     file: &ConfigFile<'_, Config>,
     setup: &mut Setup<'_>,
 ) -> Result<Option<Edit>, SetupError> {
-    let found = discover::targets(file.section, setup.root, setup.state);
+    let comparison = discover::targets(file.section, setup.root, setup.state);
+    if !comparison.lacking.is_empty() {
+        setup.print(&format!("\n{}\n", comparison.lacking.join("\n")))?;
+    }
+    let found = comparison.new;
     if found.is_empty() {
         return Ok(None);
     }
@@ -48,21 +45,12 @@ pub(crate) fn add(
         setup.print(&paste(&chosen, file.path))?;
         return Ok(None);
     };
-    let mut about = format!(
+    let about = format!(
         "{} will also have:\n\n{}",
         file.path.display(),
         indented(&edit::section(&chosen))
     );
-    if chosen.iter().any(has_runs) {
-        about.push_str(CHANGE_THE_JOB);
-    }
     Ok(Some(Edit { text, about }))
-}
-
-fn has_runs(target: &NewTarget) -> bool {
-    let parsed = parse::<BTreeMap<String, Target>>("this target", &target.yaml);
-    let mut targets = parsed.into_iter().flat_map(BTreeMap::into_values);
-    targets.any(|target| matches!(target.source, SourceConfig::Runs(_)))
 }
 
 fn paste(targets: &[NewTarget], file: &Path) -> String {
@@ -109,19 +97,6 @@ fn selected(answer: &str, count: usize) -> Option<Vec<usize>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_target_with_runs_is_known_by_its_source() {
-        for (source, wanted) in [("runs: {}", true), ("files: {newest-in: /srv/runs}", false)] {
-            let target = NewTarget {
-                name: "music".into(),
-                about: String::new(),
-                location: String::new(),
-                yaml: format!("    # rsync\n    music:\n      {source}\n      every: 24h\n"),
-            };
-            assert_eq!(has_runs(&target), wanted, "{source}");
-        }
-    }
 
     #[test]
     fn an_answer_is_numbers_all_or_nothing() {

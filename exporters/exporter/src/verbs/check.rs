@@ -58,6 +58,11 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
             let _ = writeln!(text, "{role}: the service cannot read all: {error}");
         }
     }
+
+    let unreported =
+        gjallarhorn_role_backup::unreported(&settings.backup, &paths.root, &paths.state);
+    well &= !unreported.is_certain;
+    text.push_str(&unreported.text);
     print(&text)?;
     Ok(if well {
         ExitCode::SUCCESS

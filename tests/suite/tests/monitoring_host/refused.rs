@@ -16,6 +16,8 @@ fn check_fails_unless_the_service_runs_with_the_file_and_setup_keeps_it_running(
     host.shell(&format!(
         "echo 'backup: {{targets: {{photos: {{runs: {{}}}}}}}}' >>{FILE}"
     ))?;
+    home.says(SETUP, 0, &["photos has never reported"])?;
+    host.shell("gjallarhorn-exporter run --target photos -- true")?;
     home.says(SETUP, 0, &["This host is ready"])?;
     home.says(CHECK, 0, &[])?;
 

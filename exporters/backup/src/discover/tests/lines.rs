@@ -110,10 +110,9 @@ fn jobs_that_make_backups_are_found() {
         ("files", "tar"),
     ] {
         let text = printed(&format!("root {command}"));
-        assert_eq!(
-            targets(&text),
-            [(program.to_owned(), "runs this host".to_owned())],
-            "{command}"
+        assert!(
+            targets(&text).len() == 1 && text.contains(&format!("# {program}, started by")),
+            "{command}: {text}"
         );
     }
 }
@@ -156,14 +155,14 @@ fn a_repository_is_found_through_scripts_and_their_settings() {
         ),
         (
             "env $(cat /etc/restic/place.env) restic backup /home",
-            "repository: /srv/odin\n",
+            "No password file was found for /srv/odin.",
         ),
         (
             "runitor -- env RESTIC_REPOSITORY=/srv/a restic backup /home",
-            "repository: /srv/a\n",
+            "No password file was found for /srv/a.",
         ),
         (
-            "restic --repository-file /etc/restic/address backup /home",
+            "restic --repository-file /etc/restic/address -p /etc/pw backup /home",
             "repository: /srv/thor\n",
         ),
         (
@@ -210,8 +209,8 @@ fn the_changed_line_is_shown() {
             "mysqldump -u root …",
         ),
         (
-            "postgres pg_dump shop > /srv/shop.sql",
-            "/sbin/runuser -u postgres -- bash -o pipefail -c 'pg_dump shop > /srv/shop.sql'",
+            "postgres pg_dump shop >> /srv/shop.sql 2>/dev/null",
+            "/sbin/runuser -u postgres -- bash -o pipefail -c 'pg_dump shop >> /srv/shop.sql' 2>/dev/null",
         ),
     ] {
         let text = printed(line);

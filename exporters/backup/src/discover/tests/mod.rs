@@ -12,6 +12,7 @@ use super::*;
 use crate::kubernetes::testing::ApiServer;
 
 mod lines;
+mod watched;
 
 const SECRET: &str = "hunter2";
 
@@ -115,19 +116,13 @@ fn the_golden_proposal_is_a_configuration_that_watches_everything_once() {
         insta::assert_snapshot!(text);
     });
     assert!(!text.contains(SECRET) && !text.contains("anna:"), "{text}");
-    assert_eq!(targets(&text).len(), 7);
+    assert_eq!(targets(&text).len(), 5);
 
-    // Once it is in the configuration, nothing of it is found again.
+    // Once it is in the configuration, nothing of it is proposed again.
     let file: File = parse("printed", &text).unwrap();
     let again = discovered(folder.path(), &[], &file.backup);
-    assert!(
-        again.starts_with("# No backups") && targets(&again).is_empty(),
-        "{again}"
-    );
-    assert!(
-        again.contains("Watched already: home, kopia, odin, photos, shop, thor, weekly."),
-        "{again}"
-    );
+    assert_eq!(targets(&again), [], "{again}");
+    assert!(again.contains("Watched already: home, weekly."), "{again}");
 }
 
 #[test]
@@ -152,13 +147,10 @@ fn names_cannot_change_the_configuration() {
     let targets = targets(&text);
     let found: Vec<&str> = targets.iter().map(|(_, place)| place.as_str()).collect();
     let runs = "runs this host";
-    assert_eq!(
-        found,
-        [runs, runs, &format!("restic /srv/{name}"), runs],
-        "{text}"
-    );
-    let names = [0, 1, 3].map(|place: usize| targets[place].0.as_str());
-    assert_eq!(names, ["*x: {}", "2026", "rsync"]);
+    assert_eq!(found, [runs; 3], "{text}");
+    assert!(text.contains("without its password"), "{text}");
+    let names = [0, 1, 2].map(|place: usize| targets[place].0.as_str());
+    assert_eq!(names, ["*x: {}", "2026", "srv"]);
 }
 
 #[test]
@@ -196,17 +188,6 @@ fn what_cannot_be_read_is_said() {
         nothing.contains("mount the host's read-only") && targets(&nothing).is_empty(),
         "{nothing}"
     );
-}
-
-#[test]
-fn a_job_that_was_added_with_a_number_is_not_offered_again() {
-    let folder = tempfile::tempdir().unwrap();
-    let jobs = "1 2 * * * root restic -r /srv/restic backup /srv\n1 3 * * * root rsync -a /a /b\n";
-    let files = [("etc/cron.d/backup", jobs)];
-    let text = discovered(folder.path(), &files, &Config::default());
-    let added = parse::<File>("printed", &text).unwrap().backup;
-    assert_eq!(Vec::from_iter(added.targets.keys()), ["backup", "backup-2"]);
-    assert_eq!(targets(&discovered(folder.path(), &files, &added)), []);
 }
 
 #[test]
@@ -346,7 +327,13 @@ fn a_job_covers_the_datasets_that_its_command_copies_whole() {
             &Config::default(),
         );
         assert_eq!(
-            parse::<File>("printed", &text).unwrap().backup.targets["a"]
+            parse::<File>("printed", &text)
+                .unwrap()
+                .backup
+                .targets
+                .values()
+                .next()
+                .unwrap()
                 .covers
                 .join(" "),
             expected,

@@ -31,9 +31,6 @@ use crate::registry::{ROLES, Settings};
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
 
-const NOT_READY: &str =
-    "\nThis host is not ready. Correct what is listed above, and run `setup` again.\n";
-
 pub(super) fn run(
     options: &Options,
     paths: &Paths,
@@ -112,11 +109,7 @@ pub(super) fn run(
     if flags.undo {
         return Ok(ExitCode::SUCCESS);
     }
-    if is_ready {
-        setup.print(&service::scrape_job(options, &paths.root))?;
-    } else {
-        setup.print(NOT_READY)?;
-    }
+    setup.print(&service::conclusion(options, paths, is_ready)?)?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -9,6 +9,7 @@ use gjallarhorn_setup::system::{self, systemctl};
 
 use super::super::running;
 use super::super::service_status::{self, UNIT};
+use crate::assembly;
 use crate::cli::Options;
 use crate::paths::Paths;
 use crate::registry::COMBINED_PORT;
@@ -19,6 +20,10 @@ const READY: u64 = 60;
 /// Where the package puts the alert rules.
 const RULES: &str = "/usr/share/gjallarhorn-exporter/rules";
 const WITHOUT_PACKAGE: &str = "which `gjallarhorn-exporter rules FOLDER` writes";
+const NOT_READY: &str =
+    "\nThis host is not ready. Correct what is listed above, and run `setup` again.\n";
+const CHANGE_JOBS: &str =
+    "\n`setup` changes no job. Change these yourself, and run `setup` again:\n";
 
 /// Checks that the unit is installed.
 pub(super) fn check_unit() -> anyhow::Result<()> {
@@ -92,8 +97,25 @@ fn report_of(status: &Status) -> (String, bool) {
     (text, status.unread.values().all(Vec::is_empty))
 }
 
+/// How `setup` ends: with what is still to do on this host, or else with the next step.
+pub(super) fn conclusion(
+    options: &Options,
+    paths: &Paths,
+    reads_all: bool,
+) -> anyhow::Result<String> {
+    let backup = assembly::settings(options)?.backup;
+    let jobs = gjallarhorn_role_backup::unreported(&backup, &paths.root, &paths.state).text;
+
+    Ok(match (reads_all, jobs.is_empty()) {
+        (true, true) => scrape_job(options, &paths.root),
+        (true, false) => format!("{CHANGE_JOBS}{jobs}"),
+        (false, true) => NOT_READY.to_owned(),
+        (false, false) => format!("{NOT_READY}{CHANGE_JOBS}{jobs}"),
+    })
+}
+
 /// What to add to Prometheus.
-pub(super) fn scrape_job(options: &Options, root: &Path) -> String {
+fn scrape_job(options: &Options, root: &Path) -> String {
     let host = bounded::read_text(&root.join("proc/sys/kernel/hostname"), 256).unwrap_or_default();
     let host = host
         .trim()

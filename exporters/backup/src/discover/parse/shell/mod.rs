@@ -70,6 +70,28 @@ pub fn commands(
     .all();
 }
 
+/// Where the standard output of a command goes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Output {
+    /// Where that of the whole text goes.
+    Usual,
+    /// To the next command.
+    Pipe,
+    /// Into a file, which it replaces.
+    File(String),
+    /// Into a word: the command stands in `$(…)`.
+    Word,
+}
+
+/// The same as [`commands`], with the output of each.
+pub(crate) fn commands_with_output(
+    text: &str,
+    variables: &mut Variables,
+    mut each: impl FnMut(&[String], &mut Variables, &Output),
+) {
+    Reader::new(text, variables, &mut each).all();
+}
+
 /// How a text for the shell is built.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Outline {
@@ -85,8 +107,8 @@ pub(crate) struct Outline {
 #[must_use]
 pub(crate) fn outline(text: &str) -> Outline {
     let mut commands = Vec::new();
-    let mut each = |words: &[String], _: &mut Variables, is_nested: bool| {
-        commands.extend((!is_nested).then(|| words.to_vec()));
+    let mut each = |words: &[String], _: &mut Variables, output: &Output| {
+        commands.extend((*output != Output::Word).then(|| words.to_vec()));
     };
     let outline = Reader::new(text, &mut Variables::default(), &mut each).all();
     Outline {

@@ -3,7 +3,7 @@
 use std::iter::Peekable;
 use std::str::Chars;
 
-use super::{Outline, Variables, is_assignment, is_of_name, without_assignments};
+use super::{Outline, Output, Variables, is_assignment, is_of_name, without_assignments};
 
 /// Longer words are cut, and further words dropped, so that variables that contain each other do
 /// not fill the memory.
@@ -12,8 +12,8 @@ const MOST_WORDS: usize = 256;
 /// So many substitutions may stand in each other.
 const DEEPEST: usize = 8;
 
-/// Gets the words of a command, the variables, and whether it stands in `$(…)`.
-type Each<'r> = &'r mut dyn FnMut(&[String], &mut Variables, bool);
+/// Gets the words of a command, the variables, and where its output goes.
+type Each<'r> = &'r mut dyn FnMut(&[String], &mut Variables, &Output);
 
 pub(super) struct Reader<'r> {
     letters: Peekable<Chars<'r>>,
@@ -32,6 +32,8 @@ struct Words {
     redirection: Option<String>,
     /// The line that ends a here-document.
     last_line: Option<String>,
+    /// The file that gets the standard output.
+    file: Option<String>,
 }
 
 impl Words {
@@ -58,6 +60,7 @@ impl Words {
         let Some(word) = self.word.take() else { return };
         match self.redirection.take().as_deref() {
             Some("<<" | "<<-") => self.last_line = Some(word),
+            Some(">" | ">|") => self.file = Some(word),
             None if self.done.len() < MOST_WORDS => self.done.push(word),
             _ => {}
         }
@@ -88,7 +91,10 @@ impl<'r> Reader<'r> {
         loop {
             let (
                 Words {
-                    done, last_line, ..
+                    done,
+                    last_line,
+                    file,
+                    ..
                 },
                 after,
             ) = self.command(end);
@@ -101,7 +107,13 @@ impl<'r> Reader<'r> {
             self.outline.is_compound |=
                 self.depth == 0 && (words.len() < done.len() || matches!(after, Some('(' | '&')));
             if !words.is_empty() && !is_name {
-                (self.each)(words, self.variables, self.depth > 0);
+                let output = match file {
+                    _ if self.depth > 0 => Output::Word,
+                    Some(file) => Output::File(file),
+                    None if after == Some('|') && self.letters.peek() != Some(&'|') => Output::Pipe,
+                    None => Output::Usual,
+                };
+                (self.each)(words, self.variables, &output);
                 // What another program gets as its input may be commands.
                 last_line
                     .filter(|_| words[0] == "cat")
@@ -186,12 +198,14 @@ impl<'r> Reader<'r> {
 
     fn redirection(&mut self, first: char, words: &mut Words) {
         // The `2` of `2>`.
-        words.word.take_if(|word| {
+        let number = words.word.take_if(|word| {
             word.len() == 1 && word.starts_with(|letter: char| letter.is_ascii_digit())
         });
         words.end();
         let more = std::iter::from_fn(|| self.letters.next_if(|letter| "<>&|-".contains(*letter)));
-        words.redirection = Some(std::iter::once(first).chain(more).collect());
+        let operator: String = std::iter::once(first).chain(more).collect();
+        let number = number.filter(|number| first == '>' && number != "1");
+        words.redirection = Some(number.unwrap_or_default() + &operator);
         self.outline.has_redirection |= self.depth == 0;
     }
 
