@@ -117,7 +117,11 @@ fn a_repository_on_a_rest_server_is_read() {
         names(&mut *store, "snapshots"),
         [("0a1b".into(), 3, None), ("2c3d".into(), 5, None)]
     );
-    assert_eq!(names(&mut *store, "locks"), []);
+    // A folder that the server cannot list is not empty.
+    assert_eq!(
+        store.list("index", 10).unwrap_err().kind,
+        FailureKind::Refused
+    );
     assert_eq!(store.get("snapshots/2c3d", 5).unwrap(), b"three");
     assert_eq!(
         store.get("snapshots/gone", 5).unwrap_err().kind,
@@ -127,7 +131,8 @@ fn a_repository_on_a_rest_server_is_read() {
         .list("snapshots", 10)
         .unwrap_err();
     assert!(
-        chain(&failure).contains("denied: the user or the password is wrong"),
+        chain(&failure)
+            .contains("denied: status 401: Unauthorized; the user or the password is wrong"),
         "{}",
         chain(&failure)
     );
@@ -161,12 +166,12 @@ fn a_repository_in_a_bucket_is_read() {
         (
             "backups/odin",
             "wrong",
-            "denied: the line `AWS_SECRET_ACCESS_KEY=…` of the credentials file is wrong",
+            "; the line `AWS_SECRET_ACCESS_KEY=…` of the credentials file is wrong",
         ),
         (
             "nowhere/odin",
             SECRET,
-            "absent: there is no bucket `nowhere`",
+            "refused: status 404 NoSuchBucket: The specified bucket does not exist; there is no bucket `nowhere`",
         ),
     ] {
         let failure = open(path, secret).list("snapshots", 10).unwrap_err();
@@ -211,10 +216,61 @@ fn a_private_certificate_is_trusted_with_ca_file() {
     let (server, certificate) = with_tls(&folder, &own, IsCa::ExplicitNoCa);
     let mut store = open(&server);
     let text = chain(&store.list("keys", 10).unwrap_err());
-    assert!(text.ends_with("set `ca-file`"), "{text}");
+    assert!(
+        text.ends_with("is the right certificate in `ca-file`?"),
+        "{text}"
+    );
     // The file is corrected while the exporter is running.
     fs::write(&ca_file, &certificate).unwrap();
     assert_eq!(names(&mut *store, "keys").len(), 1);
+}
+
+/// The certificate that kopia makes names only 127.0.0.1.
+#[test]
+#[ignore = "needs rclone"]
+fn a_certificate_needs_no_name_if_it_is_itself_in_ca_file() {
+    let (folder, own) = (served(), tempfile::tempdir().unwrap());
+    let (server, certificate) = with_tls(&folder, &own, IsCa::ExplicitNoCa);
+    let (_, stranger) = with_tls(&folder, &tempfile::tempdir().unwrap(), IsCa::ExplicitNoCa);
+    for (trusted, is_accepted) in [(stranger, false), (certificate, true)] {
+        let ca_file = own.path().join(format!("{is_accepted}.pem"));
+        fs::write(&ca_file, trusted).unwrap();
+        let access = Access {
+            ca_file: Some(ca_file),
+            ..access(&own, &keys(SECRET))
+        };
+        let url = server.url.replace("127.0.0.1", "localhost");
+        let listed = store_at(&format!("s3:{url}/backups/odin"), access).list("keys", 10);
+        assert_eq!(listed.is_ok(), is_accepted, "{listed:?}");
+    }
+}
+
+#[test]
+#[ignore = "needs rclone"]
+fn a_mirror_with_more_objects_than_are_kept_is_as_old_as_its_newest() {
+    let (folder, own) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    for number in 0..=20_000 {
+        let name = format!("photos/album {}/IMG_{number}.jpg", number / 500);
+        write(&folder.path().join(name), "photo", 1_000_000 - number);
+    }
+    let server = Rclone::serve("s3", folder.path(), &["--etag-hash", ""]).unwrap();
+    let text = format!(
+        "targets: {{x: {{s3: {{bucket: 's3:{}/photos'}}}}}}",
+        server.url
+    );
+    let config: Config = gjallarhorn_service::config::parse("backup", &text).unwrap();
+    let paths = Paths {
+        root: "/".into(),
+        state: own.path().into(),
+        target: "x".into(),
+    };
+    let mut source = config.targets["x"].source.open(&paths, true);
+    let reading = source.read("2026-12-18T12:00:00Z".parse().unwrap(), &Wanted::default);
+    let backups = reading.unwrap().items[""].backups.clone();
+    let found = backups
+        .iter()
+        .map(|one| (one.finished.as_second(), one.files));
+    assert_eq!(Vec::from_iter(found), [(1_000_000, Some(20_001))]);
 }
 
 #[test]

@@ -22,6 +22,15 @@ pub struct Access {
     pub region: Option<String>,
 }
 
+/// The variables whose values no message may have.
+const SECRETS: [&str; 5] = [
+    "AWS_SESSION_TOKEN",
+    "AWS_SECRET_ACCESS_KEY",
+    "AWS_ACCESS_KEY_ID",
+    "RESTIC_REST_PASSWORD",
+    "KOPIA_PASSWORD",
+];
+
 /// The content of a credentials file.
 pub(crate) struct Credentials {
     text: Secret,
@@ -78,6 +87,16 @@ impl Credentials {
                 .then(|| Secret::new(value.trim().trim_matches(['"', '\''])))
         };
         self.text.as_written().lines().find_map(value)
+    }
+
+    /// A text without the keys, tokens and passwords of this file.
+    pub(super) fn hidden_in(&self, text: &str) -> String {
+        let secrets = SECRETS.iter().filter_map(|name| self.find(name));
+        secrets
+            .filter(|secret| !secret.reveal().is_empty())
+            .fold(text.to_owned(), |text, secret| {
+                text.replace(secret.reveal(), "…")
+            })
     }
 
     /// The value of a variable.

@@ -51,29 +51,60 @@ impl Http {
         headers: &[(&str, &str)],
         failed: impl Fn(FailureKind) -> Failure,
     ) -> Result<Response, Failure> {
+        let mut response = self.send(url, headers)?;
+        // The certificate that kopia makes names only 127.0.0.1. One that is itself in `ca_file`
+        // needs no name: its key could sign for any. The dates are checked before the name.
+        if self.ca_file.is_some() && response.as_ref().is_err_and(has_other_name) {
+            let (runtime, client) = self.open(true)?;
+            let again =
+                request(url, headers).and_then(|request| runtime.block_on(client.send(request)));
+            if !again.as_ref().is_err_and(is_of_tls) {
+                OPEN.set(Some((self.clone(), runtime, client)));
+                response = again;
+            }
+        }
+        response.map_err(|error| failed(failure_kind(error.kind)).because(self.advice(&error)))
+    }
+
+    fn send(
+        &self,
+        url: &str,
+        headers: &[(&str, &str)],
+    ) -> Result<Result<Response, Error>, Failure> {
         let (runtime, client) = match OPEN.take() {
             Some((settings, runtime, client)) if settings == *self => (runtime, client),
-            _ => self.open()?,
+            _ => self.open(false)?,
         };
         let response =
             request(url, headers).and_then(|request| runtime.block_on(client.send(request)));
-        match &response {
-            Err(error) if error.kind == ErrorKind::Tls => {}
-            _ => OPEN.set(Some((self.clone(), runtime, client))),
+        if !response.as_ref().is_err_and(is_of_tls) {
+            OPEN.set(Some((self.clone(), runtime, client)));
         }
-        response.map_err(|error| failed(failure_kind(error.kind)).because(advice(&error)))
+        Ok(response)
     }
 
-    fn open(&self) -> Result<(Runtime, Client), Failure> {
+    /// The text of the error, and what to do about it.
+    fn advice(&self, error: &Error) -> String {
+        match self.ca_file {
+            _ if !is_of_tls(error) || has_other_name(error) => error.to_string(),
+            Some(_) => format!("{error}; is the right certificate in `ca-file`?"),
+            None => format!("{error}; if the certificate is not from a public CA, set `ca-file`"),
+        }
+    }
+
+    /// `is_pinned`: the server must have the first certificate of `ca_file`.
+    fn open(&self, is_pinned: bool) -> Result<(Runtime, Client), Failure> {
         let extra_roots = self
             .ca_file
             .as_deref()
             .map(|file| bounded::read(file, CA_LIMIT))
-            .transpose();
+            .transpose()
+            .map_err(not_absent)?;
         let settings = Settings {
             deadline: DEADLINE,
             body_limit: self.body_limit,
-            extra_roots: extra_roots.map_err(not_absent)?,
+            only_certificate: extra_roots.clone().filter(|_| is_pinned),
+            extra_roots,
             plain_anywhere: true,
             proxies: Proxies::from_environment(&environment),
             ..Settings::default()
@@ -116,15 +147,12 @@ pub(crate) fn failure_kind(error: ErrorKind) -> FailureKind {
     }
 }
 
-/// The text of the error, and what to do about it.
-fn advice(error: &Error) -> String {
-    let text = error.to_string();
-    match error.kind {
-        ErrorKind::Tls => {
-            format!("{text}; if the certificate is not from a public CA, set `ca-file`")
-        }
-        _ => text,
-    }
+fn is_of_tls(error: &Error) -> bool {
+    error.kind == ErrorKind::Tls
+}
+
+fn has_other_name(error: &Error) -> bool {
+    is_of_tls(error) && error.to_string().contains("not valid for name")
 }
 
 /// The message for a redirect. It is not followed, because the request has credentials.

@@ -13,6 +13,7 @@ use nix::sys::statvfs::statvfs;
 
 pub(crate) mod access;
 mod address;
+pub(crate) mod disk;
 mod entry;
 #[cfg(test)]
 pub(crate) mod fake;
@@ -21,6 +22,7 @@ pub(crate) mod permissions;
 pub(crate) mod place;
 mod rest;
 pub(crate) mod s3;
+pub(crate) mod words;
 
 pub use self::entry::Entry;
 pub use access::Access;
@@ -35,7 +37,7 @@ const MOST_PACKS_IN_FOLDER: usize = 50_000;
 
 /// Something that holds named files in folders. It has no method that writes.
 pub trait Store: Send {
-    /// The files of a folder, in no order. A folder that is not there has none.
+    /// The files of a folder, in no order. An error of a server is never an empty list.
     ///
     /// # Errors
     /// It cannot be listed, or has more than `limit` files.
@@ -85,6 +87,11 @@ pub trait Store: Send {
 
     /// Bytes that can still be written, if the store says so.
     fn free_bytes(&mut self) -> Option<u64> {
+        None
+    }
+
+    /// Its folder, if it is not on a server.
+    fn folder(&self) -> Option<&Path> {
         None
     }
 }
@@ -188,6 +195,10 @@ impl Store for Folder {
     fn free_bytes(&mut self) -> Option<u64> {
         let space = statvfs(&self.0).ok()?;
         Some(space.blocks_available() * space.fragment_size())
+    }
+
+    fn folder(&self) -> Option<&Path> {
+        Some(&self.0)
     }
 }
 

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use super::access::{Access, basic};
 use super::address::RestAddress;
 use super::http::{Http, REDIRECT};
-use super::{Entry, Store, range, ranged, within};
+use super::{Entry, Store, range, ranged, within, words};
 
 /// Version 2 of the list format has names and sizes. There is no format with times.
 const LIST: &str = "application/vnd.x.restic.rest.v2";
@@ -64,17 +64,25 @@ impl Rest {
         );
         headers.extend(range.map(|range| ("range", range)));
         let response = self.http.get(&url, &headers, failed)?;
-        match response.status {
-            200 => Ok(response),
-            206 | 416 if range.is_some() => Ok(response),
-            404 => Err(failed(FailureKind::Absent)),
-            401 | 403 => Err(failed(FailureKind::Denied).because(
-                "the user or the password is wrong; they are the lines `RESTIC_REST_USERNAME=…` and \
+        let (kind, advice) = match response.status {
+            200 => return Ok(response),
+            206 | 416 if range.is_some() => return Ok(response),
+            // rclone 1.60 says the same if the cloud behind it fails.
+            404 if path.ends_with('/') => (
+                FailureKind::Refused,
+                "; there is no repository at this address, or the server cannot reach its storage",
+            ),
+            404 => (FailureKind::Absent, ""),
+            401 | 403 => (
+                FailureKind::Denied,
+                "; the user or the password is wrong. They are the lines `RESTIC_REST_USERNAME=…` and \
                  `RESTIC_REST_PASSWORD=…` in the file that `credentials-file` names",
-            )),
-            300..=399 => Err(failed(FailureKind::Refused).because(REDIRECT)),
-            status => Err(failed(FailureKind::Refused).because(format!("status {status}"))),
-        }
+            ),
+            300..=399 => return Err(failed(FailureKind::Refused).because(REDIRECT)),
+            _ => (FailureKind::Refused, ""),
+        };
+        let words = words::of_response(&response, self.access.credentials()?.as_ref());
+        Err(failed(kind).because(words + advice))
     }
 
     /// Basic authentication, if there is a password.
@@ -90,20 +98,29 @@ impl Rest {
         Ok(Some(basic(&user, &password)))
     }
 
+    /// A file is `absent` only if its folder does not list it any more.
+    fn unless_listed(&mut self, name: &str, failure: Failure) -> Failure {
+        let Some((folder, file)) = name.split_once('/').filter(|_| failure.is_absent()) else {
+            return failure;
+        };
+        let mut is_listed = false;
+        match self.each(folder, usize::MAX, &mut |one| is_listed |= one.name == file) {
+            Ok(()) if is_listed => Failure {
+                kind: FailureKind::Refused,
+                ..failure
+            },
+            Ok(()) => failure,
+            Err(failure) => failure,
+        }
+    }
+
     fn each(
         &mut self,
         folder: &str,
         limit: usize,
         each: &mut dyn FnMut(Entry),
     ) -> Result<(), Failure> {
-        let response = match self.request("list", &format!("{folder}/"), None) {
-            // If `config` is missing too, there is no repository here, perhaps because its disk is
-            // not mounted.
-            Err(failure) if failure.is_absent() => {
-                return self.request("find", "config", None).map(drop);
-            }
-            response => response?,
-        };
+        let response = self.request("list", &format!("{folder}/"), None)?;
         let failed =
             |kind| Failure::new(kind, "list", format!("rest:{}{folder}/", self.address.url));
         let listed: Vec<Listed<'_>> = serde_json::from_slice(&response.body).map_err(|_| {
@@ -132,7 +149,9 @@ impl Store for Rest {
     }
 
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure> {
-        let response = self.request("read", name, None)?;
+        let response = self
+            .request("read", name, None)
+            .map_err(|failure| self.unless_listed(name, failure))?;
         within(response, limit, &format!("rest:{}{name}", self.address.url))
     }
 

@@ -13,28 +13,26 @@ fn store(server: &Fake) -> Rest {
     Rest::new(address, Access::default())
 }
 
+/// rclone 1.60 answers so when the cloud behind it refuses.
 #[test]
-fn a_missing_folder_is_empty_and_a_missing_repository_is_an_error() {
-    for has_config in [true, false] {
-        let server =
-            Fake::start(
-                move |head| match has_config && head.starts_with("GET /photos/config ") {
-                    true => response("200 OK", "", "x"),
-                    false => response("404 Not Found", "", ""),
-                },
-            );
-        let listed = store(&server).list("locks", 10);
-        assert_eq!(server.targets(), ["/photos/locks/", "/photos/config"]);
-        if has_config {
-            assert_eq!(listed.unwrap(), []);
-        } else {
-            let text = chain(&listed.unwrap_err());
-            assert_eq!(
-                text,
-                format!("find rest:{}/photos/config: absent", server.url)
-            );
-        }
-    }
+fn a_404_is_no_empty_list_and_no_deleted_file_while_that_is_listed() {
+    let server = Fake::start(|head| match head.split(' ').nth(1).unwrap() {
+        "/photos/config" => response("200 OK", "", "x"),
+        "/photos/keys/" => response("200 OK", "", r#"[{"name":"a","size":1}]"#),
+        _ => response("404 Not Found", "", "Not Found\n"),
+    });
+    let mut store = store(&server);
+    let text = chain(&store.list("snapshots", 10).unwrap_err());
+    assert!(text.contains("refused: status 404: Not Found; "), "{text}");
+    assert!(store.each_pack(&mut drop).is_err());
+    assert_eq!(
+        ["keys/a", "snapshots/a", "keys/b"].map(|name| store.get(name, 1).unwrap_err().kind),
+        [
+            FailureKind::Refused,
+            FailureKind::Refused,
+            FailureKind::Absent
+        ]
+    );
 }
 
 #[test]

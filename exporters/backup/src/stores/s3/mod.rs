@@ -25,8 +25,8 @@ use sign::{GetRequest, Keys, sign};
 /// The maximum number of pages of one list. Pages may be empty, so the number of objects alone is
 /// no limit.
 const MOST_PAGES: usize = 100;
-/// Some 16 TB.
-const MOST_PAGES_OF_PACKS: usize = 1000;
+/// The same for a list that is not kept in memory: a million objects, or packs of some 16 TB.
+const MOST_PASSING_PAGES: usize = 1000;
 
 /// Which objects are listed, by their whole keys. Lists are sorted by key.
 #[derive(Clone, Copy, Default)]
@@ -58,26 +58,32 @@ impl S3 {
         }
     }
 
-    /// Lists the objects whose keys begin with `prefix`, below the prefix of the address. The names
-    /// are whole keys. With the delimiter `/` objects in subfolders are left out.
+    /// Hands over the objects whose keys begin with `prefix`, below the prefix of the address. The
+    /// names are whole keys.
     ///
     /// # Errors
-    /// The list cannot be read, or has more than `limit` objects.
-    pub(crate) fn objects(
+    /// The list cannot be read, or is `oversized`.
+    pub(crate) fn each_object(
         &mut self,
         prefix: &str,
-        delimiter: &str,
-        limit: usize,
-    ) -> Result<Vec<Entry>, Failure> {
+        each: &mut dyn FnMut(Entry),
+    ) -> Result<(), Failure> {
         let prefix = format!("{}{prefix}", self.address.prefix);
-        self.select(
-            Selection {
-                prefix: &prefix,
-                delimiter,
-                ..Selection::default()
-            },
-            limit,
-        )
+        let selection = Selection {
+            prefix: &prefix,
+            ..Selection::default()
+        };
+        let mut next = None;
+        for _ in 0..MOST_PASSING_PAGES {
+            let page = self.page(selection, next.as_deref())?;
+            page.objects.into_iter().for_each(&mut *each);
+            next = page.next;
+            if next.is_none() {
+                return Ok(());
+            }
+        }
+        let failure = Failure::new(FailureKind::Oversized, "list", self.location(&prefix));
+        Err(failure.because(format!("there are more than {MOST_PASSING_PAGES} pages")))
     }
 
     fn select(&mut self, selection: Selection, limit: usize) -> Result<Vec<Entry>, Failure> {
@@ -175,7 +181,12 @@ impl S3 {
         if response.status == 200 || (range.is_some() && [206, 416].contains(&response.status)) {
             return Ok(response);
         }
-        let (kind, advice) = advice(&response, &self.address);
+        let (kind, advice) = advice(&response, &self.address, credentials.as_ref());
+        // Only an object can be absent.
+        let kind = match kind {
+            FailureKind::Absent if key.is_empty() => FailureKind::Refused,
+            kind => kind,
+        };
         Err(failed(kind).because(advice))
     }
 
@@ -187,11 +198,13 @@ impl S3 {
 
 impl Store for S3 {
     fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Failure> {
-        let objects = self.objects(&format!("{folder}/"), "/", limit)?;
-        Ok(inside(
-            &format!("{}{folder}/", self.address.prefix),
-            objects,
-        ))
+        let prefix = format!("{}{folder}/", self.address.prefix);
+        let selection = Selection {
+            prefix: &prefix,
+            delimiter: "/",
+            ..Selection::default()
+        };
+        Ok(inside(&prefix, self.select(selection, limit)?))
     }
 
     /// Both folders are in one list, as they are the last ones of a repository.
@@ -232,26 +245,11 @@ impl Store for S3 {
 
     /// One list for all folders takes fewer requests.
     fn each_pack(&mut self, each: &mut dyn FnMut(Entry)) -> Result<(), Failure> {
-        let prefix = format!("{}data/", self.address.prefix);
-        let selection = Selection {
-            prefix: &prefix,
-            ..Selection::default()
-        };
-        let mut next = None;
-        for _ in 0..MOST_PAGES_OF_PACKS {
-            let page = self.page(selection, next.as_deref())?;
-            for mut pack in page.objects {
-                pack.name
-                    .drain(..pack.name.rfind('/').map_or(0, |slash| slash + 1));
-                each(pack);
-            }
-            next = page.next;
-            if next.is_none() {
-                return Ok(());
-            }
-        }
-        let failure = Failure::new(FailureKind::Oversized, "list", self.location(&prefix));
-        Err(failure.because(format!("there are more than {MOST_PAGES_OF_PACKS} pages")))
+        self.each_object("data/", &mut |mut pack| {
+            pack.name
+                .drain(..pack.name.rfind('/').map_or(0, |slash| slash + 1));
+            each(pack);
+        })
     }
 }
 

@@ -26,6 +26,8 @@ pub struct Page {
 pub struct ErrorResponse {
     /// The code, such as `AccessDenied`; empty if there is none.
     pub code: String,
+    /// What the server says to people; empty if there is nothing.
+    pub(crate) message: String,
     /// The region that the server expects in signatures.
     pub(crate) region: Option<String>,
 }
@@ -99,6 +101,7 @@ pub fn error_response(xml: &str) -> ErrorResponse {
         match event {
             Event::Start(tag) => match tag.local_name().into_inner() {
                 "Code" => error.code = identifier(&mut reader, &tag).unwrap_or_default(),
+                "Message" => error.message = text(&mut reader, &tag).unwrap_or_default(),
                 "Region" => error.region = identifier(&mut reader, &tag),
                 _ => {}
             },
@@ -242,6 +245,7 @@ mod tests {
             error_response(xml),
             ErrorResponse {
                 code: "AuthorizationHeaderMalformed".into(),
+                message: "x".into(),
                 region: Some("eu-1".into())
             }
         );

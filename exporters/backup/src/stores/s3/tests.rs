@@ -128,7 +128,7 @@ fn an_endless_list_is_an_error() {
     for (keys, limit, requests) in [(&["odin/x"][..], 10, 11), (&[], 10, MOST_PAGES)] {
         let server = Fake::start(move |_| page(keys, Some("more")));
         assert_eq!(
-            store(&server).objects("", "", limit).unwrap_err().kind,
+            store(&server).list("keys", limit).unwrap_err().kind,
             FailureKind::Oversized
         );
         assert_eq!(server.targets().len(), requests);
@@ -138,7 +138,7 @@ fn an_endless_list_is_an_error() {
 #[test]
 fn an_error_response_is_explained() {
     let error =
-        |code: &str| format!("<Error><Code>{code}</Code><Message>{SECRET}</Message></Error>");
+        |code: &str| format!("<Error><Code>{code}</Code><Message>Its\n words.</Message></Error>");
     let denied = "needs `s3:ListBucket` on `backups` and `s3:GetObject` on `backups/odin/*`";
     let cases = [
         (
@@ -180,14 +180,14 @@ fn an_error_response_is_explained() {
             "404 Not Found",
             "",
             error("NoSuchBucket"),
-            FailureKind::Absent,
-            "there is no bucket `backups`",
+            FailureKind::Refused,
+            "status 404 NoSuchBucket: Its words; there is no bucket `backups`",
         ),
         (
             "404 Not Found",
             "",
             error("NoSuchKey"),
-            FailureKind::Absent,
+            FailureKind::Refused,
             "status 404",
         ),
         (
@@ -239,8 +239,39 @@ fn an_error_response_is_explained() {
             text.starts_with(&format!("list s3:{}/backups/odin/snapshots/: ", server.url)),
             "{text}"
         );
-        assert!(!text.contains(SECRET), "{text}");
         assert_eq!(server.targets().len(), 1, "{text}");
+    }
+}
+
+#[test]
+fn the_words_of_a_server_come_first_and_only_its_own_404_means_deleted() {
+    let error =
+        |code, words| format!("<Error><Code>{code}</Code><Message>{words}</Message></Error>");
+    for (status, body, expected) in [
+        (
+            "403 No",
+            error("InvalidObjectState", "Archived"),
+            "denied: status 403 InvalidObjectState: Archived\n",
+        ),
+        (
+            "403 No",
+            error("AccessDenied", "Cap exceeded."),
+            "denied: status 403 AccessDenied: Cap exceeded; if a",
+        ),
+        (
+            "404 No",
+            error("NoSuchKey", ""),
+            "absent: status 404 NoSuchKey\n",
+        ),
+        (
+            "404 No",
+            "404 page not found".to_owned(),
+            "refused: status 404\n",
+        ),
+    ] {
+        let server = Fake::start(move |_| response(status, "", &body));
+        let text = chain(&store(&server).get("config", 1).unwrap_err()) + "\n";
+        assert!(text.contains(expected), "{text}");
     }
 }
 
@@ -294,7 +325,17 @@ fn an_unreachable_server_has_not_deleted_anything() {
 fn new_credentials_are_used_at_once_and_never_shown() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("minio");
-    let server = Fake::start(|_| response("500 Oops", "", ""));
+    let server = Fake::start(|head| {
+        let id = head
+            .split(['=', '/'])
+            .find(|id| ["first", "second"].contains(id));
+        let words = format!("No such key: {}, {SECRET}", id.unwrap());
+        response(
+            "403 No",
+            "",
+            &format!("<Error><Message>{words}</Message></Error>"),
+        )
+    });
     let address = format!("s3:{}/backups", server.url).parse().unwrap();
     let credentials_file = Some(SecretFile::new(file.display().to_string()));
     let mut store = S3::new(

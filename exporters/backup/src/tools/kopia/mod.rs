@@ -22,6 +22,7 @@ use crate::model::{Backup, Content, Reading, Storage};
 use crate::stores::access::{Credentials, basic};
 use crate::stores::http::{Http, REDIRECT};
 use crate::stores::place::storage_at;
+use crate::stores::words;
 
 pub(crate) mod parse;
 
@@ -98,21 +99,22 @@ impl Kopia {
         let response = self
             .http
             .get(&url, &[("authorization", &authorization)], failed)?;
-        let reason = match response.status {
+        let (kind, advice) = match response.status {
             200 => {
                 return serde_json::from_slice(&response.body)
                     .map_err(|error| failed(FailureKind::Malformed).because(error));
             }
-            401 | 403 => {
-                let advice = "the user or the password is wrong; it must be the server's control user \
-                              (`kopia server start --server-control-username=… --server-control-password=…`)";
-                return Err(failed(FailureKind::Denied).because(advice));
-            }
-            404 => "this is not a kopia server".to_owned(),
-            300..=399 => REDIRECT.to_owned(),
-            status => format!("status {status}"),
+            401 | 403 => (
+                FailureKind::Denied,
+                "; the user or the password is wrong. It must be the server's control user \
+                 (`kopia server start --server-control-username=… --server-control-password=…`)",
+            ),
+            404 => (FailureKind::Refused, "; this is not a kopia server"),
+            300..=399 => return Err(failed(FailureKind::Refused).because(REDIRECT)),
+            _ => (FailureKind::Refused, ""),
         };
-        Err(failed(FailureKind::Refused).because(reason))
+        let credentials = Credentials::read(&self.credentials_file)?;
+        Err(failed(kind).because(words::of_response(&response, Some(&credentials)) + advice))
     }
 
     fn storage(&self, status: &Status) -> Storage {

@@ -4,6 +4,7 @@
 //! This file lists the bucket with [`crate::stores::s3`], and [`objects`] chooses the backups.
 //! Which of them belong together is decided in [`crate::dumps`].
 
+use std::collections::VecDeque;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -20,18 +21,16 @@ use serde::Deserialize;
 use super::{Method, Open, Paths, Source};
 use crate::dumps::parse::dated_name::DatedName;
 use crate::dumps::parse::name_pattern::{NamePattern, WILDCARDS};
-use crate::dumps::{Dump, Dumps, note};
-use crate::model::Reading;
+use crate::dumps::{Dumps, note};
 use crate::model::read_back::Wanted;
+use crate::model::{Item, Reading};
 use crate::stores::s3::S3;
 use crate::stores::{Access, S3Address};
 
 mod objects;
 
-use objects::Filter;
+use objects::Found;
 
-/// The maximum number of objects below one prefix. They take 20 requests at every reading.
-const MOST_OBJECTS: usize = 20_000;
 /// The maximum number of prefixes that are searched for the newest backup.
 const MOST_PERIODS: usize = 32;
 /// How many days back prefixes are made for.
@@ -147,34 +146,18 @@ impl Source for Objects {
     /// Lists the period with the newest good backup and the one before it, which is needed for the
     /// usual size.
     fn read(&mut self, now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
-        let (mut dumps, mut others) = (Vec::<Dump>::new(), Vec::new());
-        let (filter, periods) = (Filter::new(&self.config), self.config.prefix.periods(now));
-        let (mut listed, mut objects) = (None, Vec::new());
-        for prefix in &periods {
-            let is_last = dumps.iter().any(|dump| !dump.is_empty());
-            // A server knows no wildcards.
-            let plain = prefix.split(WILDCARDS).next().unwrap_or_default();
-            if listed.replace(plain) != Some(plain) {
-                objects = self
-                    .store
-                    .objects(plain, "", MOST_OBJECTS)
-                    .map_err(with_advice)?;
-                others.extend(
-                    objects
-                        .iter()
-                        .rev()
-                        .take(4)
-                        .map(|object| object.name.clone()),
-                );
-            }
-            let pattern = NamePattern::new(&format!("{prefix}*"), false);
-            dumps.extend(filter.dumps(&objects, |key| {
-                key.starts_with(prefix) || pattern.read(key).is_some()
+        let periods = self.config.prefix.periods(now);
+        let (found, others) = list(&mut self.store, &self.config, &periods).map_err(with_advice)?;
+        if let Some(mirror) = found.mirror(now) {
+            // Whoever deletes the newest photo has not lost a backup.
+            return Ok(Reading::of_one(Item {
+                backups: vec![mirror],
+                is_excerpt: true,
+                ..Item::default()
             }));
-            if is_last {
-                break;
-            }
         }
+
+        let (is_excerpt, dumps) = (found.is_excerpt(), found.dumps());
         let about = "No object is a backup with this `prefix`, `name`, `suffix` and `min-size`. The bucket has:";
         let nothing = note(about, others.iter().map(String::as_str)).filter(|_| dumps.is_empty());
         // There may be older backups. An empty reading would report them as deleted.
@@ -191,6 +174,9 @@ impl Source for Objects {
             return Err(failure.because(nothing.unwrap_or(why)));
         }
         let mut reading = self.dumps.reading(dumps, now);
+        for item in reading.items.values_mut().filter(|_| is_excerpt) {
+            (item.is_excerpt, item.count) = (true, None);
+        }
         reading.notes.extend(nothing);
         Ok(reading)
     }
@@ -198,6 +184,42 @@ impl Source for Objects {
     fn next_in(&self) -> Option<Duration> {
         self.dumps.next_in()
     }
+}
+
+/// The backups of the periods that are needed, and the last names of each list.
+fn list<'c>(
+    store: &mut S3,
+    config: &'c Config,
+    periods: &[String],
+) -> Result<(Found<'c>, Vec<String>), Failure> {
+    let (mut found, mut others) = (Found::new(config), Vec::new());
+    let pattern = |prefix: &String| NamePattern::new(&format!("{prefix}*"), false);
+    let patterns: Vec<NamePattern> = periods.iter().map(pattern).collect();
+    // A server knows no wildcards, so several periods may be in one list.
+    let plain = |period: usize| periods[period].split(WILDCARDS).next().unwrap_or_default();
+    let numbers: Vec<usize> = (0..periods.len()).collect();
+
+    for together in numbers.chunk_by(|one, next| plain(*one) == plain(*next)) {
+        if together[0] > found.last_period() {
+            break;
+        }
+        let mut last = VecDeque::new();
+        store.each_object(plain(together[0]), &mut |object| {
+            let key = object.name.strip_prefix(&config.bucket.prefix);
+            let key = key.unwrap_or(&object.name);
+            let has_it = |period: &usize| {
+                key.starts_with(&periods[*period]) || patterns[*period].read(key).is_some()
+            };
+            if let Some(period) = together.iter().copied().find(has_it) {
+                found.add(period, key, &object);
+            }
+            last.truncate(3);
+            last.push_front(object.name);
+        })?;
+        found.end();
+        others.extend(last);
+    }
+    Ok((found, others))
 }
 
 /// Adds to the error for a long list how to shorten it.
@@ -211,7 +233,7 @@ fn with_advice(failure: Failure) -> Failure {
         .map(|source| format!("{source}; "))
         .unwrap_or_default();
     failure.because(format!(
-        "{why}use a longer `prefix`, with the month if the names contain it (`pg/%Y/%m/`)"
+        "{why}use a longer `prefix`: the month if the names have it (`pg/%Y/%m/`), or an object that the job writes last"
     ))
 }
 

@@ -212,24 +212,72 @@ fn the_dumps_of_a_bucket_are_parts() {
     );
 }
 
-#[test]
-fn the_error_for_a_long_list_says_how_to_shorten_it() {
-    let server = Fake::start(|_| {
-        let objects = object("pg/x", 1, NOW).repeat(1000);
-        let next =
-            "<IsTruncated>true</IsTruncated><NextContinuationToken>x</NextContinuationToken>";
+/// A server with 25,000 objects of 100 bytes. Object 7 is the newest.
+fn large_bucket(name: fn(i64) -> String) -> Fake {
+    Fake::start(move |head| {
+        let token = head.split_once("continuation-token=").map(|(_, rest)| rest);
+        let page: i64 = token.map_or(0, |rest| rest.split('&').next().unwrap().parse().unwrap());
+        let one = |number| {
+            let time = Timestamp::from_second(if number == 7 { 90_000 } else { number });
+            object(&name(number), 100, &time.unwrap().to_string())
+        };
+        let objects: String = (page * 1000..(page + 1) * 1000).map(one).collect();
+        let (has_more, next) = (page < 24, page + 1);
+        let next = format!(
+            "<IsTruncated>{has_more}</IsTruncated><NextContinuationToken>{next}</NextContinuationToken>"
+        );
         response(
             "200 OK",
             "",
             &format!("<ListBucketResult>{objects}{next}</ListBucketResult>"),
         )
+    })
+}
+
+#[test]
+fn a_large_mirror_is_one_backup_and_of_many_dumps_the_newest_are_kept() {
+    let mirror = large_bucket(|number| format!("photos/{number:05}.jpg"));
+    assert_eq!(read(&mirror, "").unwrap(), [(90_000, Some(2_500_000))]);
+    assert_eq!(mirror.targets().len(), 25);
+
+    let dumps = read(&large_bucket(|number| format!("db{number:05}x.sql")), "").unwrap();
+    assert_eq!(
+        (dumps.len(), dumps.last()),
+        (objects::KEPT, Some(&(90_000, Some(100))))
+    );
+}
+
+#[test]
+fn many_dated_folders_stay_whole() {
+    let server = large_bucket(|number| {
+        let day = Timestamp::from_second(number / 70 * 86_400).unwrap();
+        format!("{}/{number:05}.jpg", day.strftime("%F"))
+    });
+    let sizes = read(&server, "").unwrap().into_iter().map(|(_, size)| size);
+    let whole = sizes.clone().filter(|size| *size == Some(7000));
+    assert_eq!((sizes.len(), whole.count()), (358, 357));
+}
+
+#[test]
+fn the_error_for_an_endless_list_says_how_to_shorten_it() {
+    let server = Fake::start(|_| {
+        let next =
+            "<IsTruncated>true</IsTruncated><NextContinuationToken>x</NextContinuationToken>";
+        response(
+            "200 OK",
+            "",
+            &format!("<ListBucketResult>{next}</ListBucketResult>"),
+        )
     });
     let failure = read(&server, "prefix: pg/").unwrap_err();
     let text = chain(&failure);
-    assert!(text.ends_with("there are more than 20000 objects, or 100 pages; use a longer `prefix`, with the month if the names contain it (`pg/%Y/%m/`)"), "{text}");
+    assert!(
+        text.contains("more than 1000 pages; use a longer `prefix`"),
+        "{text}"
+    );
     assert_eq!(
         (failure.kind, server.targets().len()),
-        (FailureKind::Oversized, 21)
+        (FailureKind::Oversized, 1000)
     );
 }
 
