@@ -12,7 +12,7 @@ use super::writing::QUIET;
 pub(super) const HOUR: i64 = 3600;
 pub(super) const DAY: i64 = 24 * HOUR;
 /// Files of a series that are further apart were not written in one run.
-pub(super) const ONE_RUN: i64 = 6 * HOUR;
+pub(crate) const ONE_RUN: i64 = 6 * HOUR;
 /// A folder with more series is a copy of somebody's files.
 const MOST_SERIES: usize = 100;
 /// So many files of a series say what is usual, and so many times are remembered.
@@ -56,6 +56,18 @@ pub(super) struct Regular {
 /// When a series has stopped whose newest file is of this time.
 pub(super) fn limit(last: i64, pause: i64) -> i64 {
     last.saturating_add(pause).saturating_add(pause / 3)
+}
+
+/// How many full backups the longest series has; 0 if names do not tell them from incremental ones.
+pub(super) fn generations(dumps: &[Dump], regular: &BTreeMap<String, Regular>) -> usize {
+    if regular.values().any(|series| series.sizes_vary) {
+        return 0;
+    }
+    let mut counts = BTreeMap::<&str, usize>::new();
+    for dump in dumps.iter().filter(|dump| !is_incremental(&dump.of.series)) {
+        *counts.entry(&dump.of.series).or_default() += 1;
+    }
+    counts.into_values().max().unwrap_or(0)
 }
 
 impl Memory {

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::backup::{Backup, Outcome};
 use super::baseline::Baseline;
+use super::history::History;
 use super::part::PartRecords;
 use super::status::Status;
 
@@ -46,6 +47,9 @@ pub(crate) struct Record {
     /// file for a backup.
     #[serde(default)]
     pub(crate) is_checked: bool,
+    /// Whether the backup of `last_success` could not be looked into.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_closed: bool,
     /// Why it is only listed, and not watched any more.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ended: Option<Ended>,
@@ -55,6 +59,9 @@ pub(crate) struct Record {
     /// Its volumes or folders.
     #[serde(default, skip_serializing_if = "PartRecords::is_empty")]
     pub(crate) parts: PartRecords,
+    /// How far back its backups reach.
+    #[serde(default, skip_serializing_if = "History::is_empty")]
+    pub(crate) history: History,
 }
 
 impl Record {
@@ -70,9 +77,11 @@ impl Record {
             lost: 0,
             absent_since: None,
             is_checked: true,
+            is_closed: false,
             ended: None,
             baseline: None,
             parts: PartRecords::default(),
+            history: History::default(),
         }
     }
 
@@ -89,6 +98,12 @@ impl Record {
         self.interval > 0
     }
 
+    /// When something was last written, if it is not known whether that is a good backup.
+    #[must_use]
+    pub(crate) fn not_known(&self) -> Option<i64> {
+        self.last_success.filter(|_| self.is_closed)
+    }
+
     /// The newest good backup that was ever seen, without its size.
     #[must_use]
     pub(crate) fn last_good(&self) -> Option<Backup> {
@@ -96,6 +111,7 @@ impl Record {
         let finished = time(self.last_success)?;
         Some(Backup {
             started: time(self.last_success_start),
+            is_closed: self.is_closed,
             ..Backup::new(finished, Outcome::Ok)
         })
     }
@@ -112,6 +128,7 @@ impl Record {
         let is_lost = last_success < self.last_success && status.count.is_some() && is_clock_right;
         self.lost += u64::from(self.is_expected() && is_lost);
         self.last_success = last_success;
+        self.is_closed = last.is_some_and(|backup| backup.is_closed);
         self.last_success_start = last.map(|backup| backup.data_time().as_second());
         self.deadline = status.deadline.as_second();
         (self.absent_since, self.ended, self.baseline) = (None, None, status.baseline);

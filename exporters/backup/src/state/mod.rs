@@ -13,8 +13,8 @@ use jiff::Timestamp;
 use crate::model::read_back::ReadBack;
 use crate::model::volumes::Volumes;
 use crate::model::{
-    Backup, Comparison, Ended, Expectation, FAST_CLOCK, Gone, Item, Outcome, Reading, Record,
-    Schedule, Status,
+    Backup, Comparison, Ended, ExitCodes, Expectation, FAST_CLOCK, Gone, Item, Outcome, Reading,
+    Record, Schedule, Status,
 };
 
 mod plan;
@@ -60,6 +60,7 @@ pub(crate) struct ItemState {
     pub(crate) behind: Option<u64>,
     pub(crate) verify_failed: Option<Timestamp>,
     pub(crate) problem: Option<String>,
+    pub(crate) exit_codes: ExitCodes,
     /// The time of the newest backup that is dated in the future. It is left out of everything
     /// else.
     pub(crate) in_future: Option<Timestamp>,
@@ -154,6 +155,12 @@ impl TargetState {
             .any(|(_, record)| record.last_success.is_some())
     }
 
+    /// Whether the newest backup of something cannot be looked into.
+    pub(crate) fn is_not_known(&self) -> bool {
+        self.watched()
+            .any(|(_, record)| record.not_known().is_some())
+    }
+
     /// Whether it has a good backup of everything, and none is overdue.
     pub(crate) fn is_fresh(&self, now: Timestamp) -> bool {
         let mut expected = self
@@ -163,6 +170,7 @@ impl TargetState {
             .peekable();
         let is_fresh = |record: &Record| {
             record.last_success.is_some()
+                && !record.is_closed
                 && now.as_second() <= record.deadline
                 && record.parts.is_whole()
         };
@@ -265,6 +273,7 @@ impl TargetState {
             .filter(|(name, _)| !self.items.contains_key(*name))
         {
             match &reading.gone {
+                _ if record.history.is_on_other_disk(reading.disk) => {}
                 // Nothing is lost of one that never had a backup.
                 Gone::Removed { except }
                     if !except.contains(name) || record.last_success.is_none() =>
@@ -362,7 +371,14 @@ impl ItemState {
         // Some sources name only the newest backup, or drop old runs. A good one that was seen
         // earlier still counts.
         let counts = item.is_runs || (item.is_excerpt && has_backups && status.last_good.is_none());
-        if counts
+        // So does one on a disk that waits for its next turn.
+        let history = &mut record.history;
+        let is_away = history.is_away(record.last_success, &item, reading.disk);
+        if !item.is_runs && is_whole(reading) && reading.unreadable.unwrap_or(0) == 0 {
+            history.update(&item, &status, reading.disk, now);
+        }
+        history.settle(plan.usual_since, now);
+        if (counts || is_away)
             && !is_listed
             && let Some(old) = record.last_good()
         {
@@ -393,6 +409,7 @@ impl ItemState {
             behind: item.behind,
             verify_failed: item.verify_failed,
             problem: item.problem,
+            exit_codes: item.exit_codes,
             in_future,
         }
     }

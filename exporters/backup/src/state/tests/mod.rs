@@ -5,6 +5,7 @@ use std::time::Duration;
 use super::*;
 use crate::model::{Outcome, Schedule};
 
+mod history;
 mod lasting;
 
 fn at(seconds: i64) -> Timestamp {

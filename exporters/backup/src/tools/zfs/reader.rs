@@ -11,8 +11,8 @@ use super::scrub::Scrubs;
 use super::target::Known;
 use super::{Config, tree};
 use crate::memory::warn_unless_stored;
-use crate::model::Reading;
-use crate::model::read_back::{ReadBack, Wanted};
+use crate::model::read_back::Wanted;
+use crate::model::{Disk, Reading};
 use crate::tools::Source;
 
 /// A pool that is imported for its backup may be there for a minute. While it is away, a reading
@@ -63,21 +63,24 @@ impl Reader {
         }
     }
 
-    fn read_back(&mut self, now: Timestamp) -> Result<Option<ReadBack>, Failure> {
+    /// Adds which pool the snapshots are on, and what its scrubs have read back.
+    fn add_pool(&mut self, reading: &mut Reading, now: Timestamp) -> Result<(), Failure> {
         let datasets = self.datasets.as_mut().map_err(|failure| failure.again())?;
         let Some(pool) = datasets.pool(self.config.dataset.pool())? else {
-            return Ok(None);
+            return Ok(());
         };
+        reading.disk = pool.guid.map(|id| Disk { id, depth: 0 });
+
         let before = match self.scrubs.take() {
             Some(scrubs) => scrubs,
             None => self.file.load_or_default("scrubs")?,
         };
         let scrubs = self.scrubs.insert(before.clone());
-        let found = scrubs.update(&pool, &self.known.held, now);
+        reading.read_back = Some(scrubs.update(&pool, &self.known.held, now));
         if *scrubs != before {
             warn_unless_stored(self.file.store(scrubs), "which snapshots were scrubbed");
         }
-        Ok(Some(found))
+        Ok(())
     }
 }
 
@@ -106,7 +109,7 @@ impl Source for Reader {
         self.often_for = self.often_for.saturating_sub(pause);
 
         let mut reading = reading?;
-        reading.read_back = self.read_back(now)?;
+        self.add_pool(&mut reading, now)?;
         Ok(reading)
     }
 

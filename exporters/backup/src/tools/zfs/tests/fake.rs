@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex};
 
 use gjallarhorn_service::{Failure, lock};
 use gjallarhorn_zfs::parse::listing;
+use gjallarhorn_zfs::parse::model::Pool;
 use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::source::datasets::{Ask, Datasets, List};
@@ -38,6 +39,8 @@ struct Pools {
     last: u64,
     questions: Vec<String>,
     leaving: Option<&'static str>,
+    /// That of each pool; `None` stands for a kernel that does not tell their state.
+    guid: Option<u64>,
 }
 
 #[derive(Clone, Default)]
@@ -105,6 +108,10 @@ impl Fake {
             .entry(dataset.to_owned())
             .or_default()
             .files = files;
+    }
+
+    pub(super) fn set_guid(&self, guid: u64) {
+        lock(&self.pools).guid = Some(guid);
     }
 
     /// `zfs set`.
@@ -252,6 +259,14 @@ impl Fake {
 }
 
 impl Ask for Fake {
+    fn pool(&mut self, _: &str) -> Result<Option<Pool>, Failure> {
+        let pool = |guid| Pool {
+            guid: Some(guid),
+            ..Pool::default()
+        };
+        Ok(lock(&self.pools).guid.map(pool))
+    }
+
     fn properties(&mut self, name: &str) -> Result<Option<Properties>, Failure> {
         let mut pools = lock(&self.pools);
         pools.questions.push(name.to_owned());

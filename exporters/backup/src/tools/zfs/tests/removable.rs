@@ -108,3 +108,13 @@ fn a_clock_that_is_set_does_not_change_how_long_it_is_read_often() {
         );
     }
 }
+
+#[test]
+fn pools_of_one_name_are_told_apart() {
+    let kernel = replicated();
+    let mut stage = Stage::new(&kernel, COPY);
+    for guid in [7, 8] {
+        kernel.set_guid(guid);
+        assert_eq!(stage.read(NOON).disk.map(|disk| disk.id), Some(guid));
+    }
+}
