@@ -77,7 +77,7 @@ tests:
               summary: "pg-dump: last backup is EMPTY (0 files, usually 1204). Is its folder mounted?"
               over: "pg-dump: empty backup alert cleared"
               action: >-
-                Look whether the folder that is backed up is mounted and has files in it. Then start the backup by hand. Do not delete
+                Look whether the folder that is backed up to or from odin is mounted and has files in it. Then start the backup by hand. Do not delete
                 older backups until then.
               description: >-
                 The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete
@@ -90,7 +90,7 @@ tests:
               summary: "mail: last backup is EMPTY (0 bytes, usually 5GiB). Is its folder mounted?"
               over: "mail: empty backup alert cleared"
               action: >-
-                Look whether the folder that is backed up is mounted and has files in it. Then start the backup by hand. Do not delete
+                Look whether the folder that is backed up to or from odin is mounted and has files in it. Then start the backup by hand. Do not delete
                 older backups until then.
               description: >-
                 The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete
@@ -120,6 +120,7 @@ tests:
       - {series: 'backup_last_errors{job="gjallarhorn-exporter",instance="odin",target="home"}', values: 12x312}
       - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="home"}', values: 3600x312}
       - {series: 'backup_last_result{job="gjallarhorn-exporter",instance="odin",target="nas",result="failed"}', values: 1x312}
+      - {series: 'backup_last_exit_code{job="gjallarhorn-exporter",instance="odin",target="nas"}', values: 12x312}
     alert_rule_test:
       - alertname: BackupIncomplete
         eval_time: 25h
@@ -127,18 +128,18 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: home, result: partial}
             exp_annotations:
               evidence: "fault 90000 90000 BackupIncomplete/warning/gjallarhorn-exporter/odin/home/\ninterval 900"
-              summary: "home: last backup is incomplete, the last good one is 24 h old"
+              summary: "home: last backup on odin is incomplete, the last good one is 24 h old"
               over: "home: incomplete backup alert cleared"
-              action: "Read the log of the backup job for the first error, and start it again."
+              action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
               description: "Some files or volumes are missing in the newest backup. Older ones are not affected."
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
               runbook_url: /runbooks/BackupIncomplete
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: nas, result: failed}
             exp_annotations:
               evidence: "fault 90000 90000 BackupIncomplete/warning/gjallarhorn-exporter/odin/nas/\ninterval 900"
-              summary: "nas: last backup failed. Read the log of its job"
+              summary: "nas: last backup on odin failed (exit code 12)"
               over: "nas: incomplete backup alert cleared"
-              action: "Read the log of the backup job for the first error, and start it again."
+              action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
               description: "Nothing can be restored from the newest backup. Older ones are not affected."
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
               runbook_url: /runbooks/BackupIncomplete
@@ -203,8 +204,7 @@ tests:
               over: "photos: unreadable backups alert cleared"
               action: "See the reason and the command that helps on odin: `gjallarhorn-exporter explain backup`."
               description: >-
-                The exporter cannot read where the backups of photos are. They may be fine. If this lasts until the next one is due, it
-                counts as overdue.
+                The backups of photos are not known, and may be fine. If no new one is seen in time, it counts as overdue.
               condition: 'gjallarhorn_source_state{role="backup",state!="ok"} == 1'
               runbook_url: /runbooks/BackupUnreadable
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, item: typo, target: typo, state: absent}
@@ -214,8 +214,7 @@ tests:
               over: "typo: unreadable backups alert cleared"
               action: "See the reason and the command that helps on odin: `gjallarhorn-exporter explain backup`."
               description: >-
-                The exporter cannot read where the backups of typo are. They may be fine. If this lasts until the next one is due, it
-                counts as overdue.
+                The backups of typo are not known, and may be fine. If no new one is seen in time, it counts as overdue.
               condition: 'gjallarhorn_source_state{role="backup",state!="ok"} == 1'
               runbook_url: /runbooks/BackupUnreadable
 

@@ -53,6 +53,30 @@ tests:
               condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
 
+  - name: a job that has never reported is told how to
+    interval: 1h
+    input_series:
+      - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="odin",target="photos",kind="runs"}', values: 1x80}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x80}
+      - {series: 'backup_first_seen_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x80}
+      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x80}
+      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 118800x80}
+    alert_rule_test:
+      - alertname: BackupNeverSucceeded
+        eval_time: 73h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
+            exp_annotations:
+              evidence: "fault 262800 262800 BackupNeverSucceeded/warning/gjallarhorn-exporter/odin/photos/\ninterval 3600"
+              summary: "photos: never succeeded since it was set up 3 days ago. Does its job report?"
+              over: "photos: missing backup alert cleared"
+              action: >-
+                Its job must report, through "gjallarhorn-exporter run" or a ping. See the line to change on odin:
+                `sudo gjallarhorn-exporter check`.
+              description: "This backup is in the exporter's configuration, and not one good copy of it was found."
+              condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
+              runbook_url: /runbooks/BackupNeverSucceeded
+
   - name: a backup that never ran is told once its first deadline has passed
     interval: 1h
     input_series:

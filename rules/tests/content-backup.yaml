@@ -111,7 +111,7 @@ tests:
               summary: "pg-dump: last backup is EMPTY (0 bytes, usually 575.2kiB). Did a dump fail?"
               over: "pg-dump: empty backup alert cleared"
               action: >-
-                Read the log of the job that writes the files, such as the dump of a database. Then start the backup by hand. Do not
+                Read the log of the job that writes the files on odin, such as the dump of a database. Then start the backup by hand. Do not
                 delete older backups until then.
               description: >-
                 The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete

@@ -263,7 +263,7 @@ tests:
               evidence: "fault 3600 3600 BackupIncomplete/warning/gjallarhorn-exporter/odin/cluster/nightly\ninterval 900"
               summary: "cluster: last backup of nightly lacks web/db and more. Read its log"
               over: "cluster: nightly, incomplete backup alert cleared"
-              action: "Read the log of the backup job for the first error, and start it again."
+              action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
               description: "Some files or volumes are missing in the newest backup. Older ones are not affected. Failed volumes: web/db web/mail"
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
               runbook_url: /runbooks/BackupIncomplete

@@ -54,6 +54,7 @@ tests:
     interval: 5m
     input_series:
       - {series: 'backup_verify_failed_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x10 3000x10 stale}
+      - {series: 'backup_verify_exit_code{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x10 2x10 stale}
       - {series: 'backup_verified_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x21 6300x20}
     alert_rule_test:
       - {alertname: BackupVerifyFailed, eval_time: 45m, exp_alerts: []}
@@ -63,9 +64,9 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
               evidence: "fault 3600 3600 BackupVerifyFailed/warning/gjallarhorn-exporter/odin/photos/\ninterval 900"
-              summary: "photos: verification FAILED, some backups may not be restorable. Read the log of its job"
+              summary: "photos: verification FAILED on odin (exit code 2), some backups may not restore"
               over: "photos: failed verification alert cleared"
-              action: "Read the log of the verification. Make a new backup on another disk before you repair anything."
+              action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Make a new backup on another disk before you repair anything."
               description: "The stored data is damaged, or the verification itself did not work."
               condition: 'backup_verify_failed_timestamp_seconds > 0'
               runbook_url: /runbooks/BackupVerifyFailed

@@ -22,12 +22,14 @@ groups:
           label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
           unless on (job, instance) ${left_out}
         )
+      # No good backup is newer. An item that cannot be looked into has only the time when it was last written.
+      newest: (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)
       # The target is gone, or this backup of it was removed, retired, forgotten or replaced by another.
       item_gone: |-
         ${target_gone}
         or ${open} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
         or ${open} and on (job, instance, target) ${read}
-        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
+        unless on (job, instance, target, item) ${newest}
       # Backups that have no schedule any more.
       unscheduled: |-
         (
@@ -73,6 +75,7 @@ groups:
       kind: >-
         {{ $kind := "" }}{{ range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target) }}{{ $kind = .Labels.kind }}{{ end -}}
       is_velero: query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)
+      is_runs: query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="runs"}[1h])` $labels.instance $labels.target)
       is_zfs: query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)
       # `$too_small`: the tool calls the newest backup a success, and it does not count.
       too_small: >-
@@ -95,7 +98,7 @@ groups:
         settings: {hint: How old a backup may be is set for its target in the exporter's configuration}
         for: 1h
         expr: |-
-          time() - (backup_last_success_timestamp_seconds > 0)
+          time() - (${newest} > 0)
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
           unless on (job, instance, target, item) backup_paused == 1
         condition: backup_deadline_timestamp_seconds < time()
@@ -107,7 +110,10 @@ groups:
         healthy: |-
           backup_last_success_timestamp_seconds > 0
           and on (job, instance, target, item) backup_deadline_timestamp_seconds >= time()
-        removed: ${not_expected}
+        # Something new that is not known ends the alert, and is no success.
+        removed: |-
+          ${not_expected}
+          or ${open} and on (job, instance, target, item) (backup_not_known_timestamp_seconds and backup_deadline_timestamp_seconds >= time())
         labels:
           severity: critical
         annotations:
@@ -150,6 +156,7 @@ groups:
         removed: |-
           ${not_expected}
           or ${open} and on (job, instance, target, item) ${told_as_missing}
+          or ${open} and on (job, instance, target, item) backup_not_known_timestamp_seconds
         labels:
           severity: warning
         annotations:
@@ -158,12 +165,16 @@ groups:
             {{ $labels.target }}: {{ if ${is_zfs} -}}
             no snapshot{{ with $labels.item }} of ${item}{{ end }}, expected for {{ template "span" $value }}. Does the job include it?
             {{- else -}}
-            {{ with $labels.item }}${item} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago. Start it by hand{{ end }}
+            {{ with $labels.item }}${item} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago.
+            {{ if ${is_runs} }}Does its job report?{{ else }}Start it by hand{{ end }}{{ end }}
           over: >-
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}missing backup alert cleared
           action: >-
             {{ if ${is_zfs} -}}
             Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.
+            {{- else if ${is_runs} -}}
+            Its job must report, through "gjallarhorn-exporter run" or a ping. See the line to change on
+            {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter check`.
             {{- else -}}
             Start the backup by hand and read its output. Then compare the place it writes to with
             `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
@@ -202,8 +213,8 @@ groups:
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}empty backup alert cleared
           action: >-
             ${files}
-            {{ if $files }}Read the log of the job that writes the files, such as the dump of a database.
-            {{- else }}Look whether the folder that is backed up is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older
+            {{ if $files }}Read the log of the job that writes the files on {{ stripPort $labels.instance }}, such as the dump of a database.
+            {{- else }}Look whether the folder that is backed up to or from {{ stripPort $labels.instance }} is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older
             backups until then.
           description: >-
             The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete the
@@ -223,16 +234,17 @@ groups:
           summary: >-
             ${span}
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
-            {{ $labels.target }}: last backup{{ with $labels.item }} of ${item}{{ end }}
+            {{ $labels.target }}: last backup {{ with $labels.item }}of ${item}{{ else }}on {{ stripPort $labels.instance }}{{ end }}
             {{ with and (ne $result "failed") (${failed_parts}) }}lacks {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
             {{- else }}{{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
+            {{- range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q} > 0` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}
             {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
             , the last good one is {{ template "span" (. | first | value) }} old
-            {{- else }}. Read the log of its job{{ end }}{{ end }}
+            {{- end }}{{ end }}
           over: >-
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}incomplete backup alert cleared
           action: >-
-            Read the log of the backup job for the first error, and start it again.
+            See why on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again.
           description: >-
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
             {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in
@@ -315,11 +327,13 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job
+            {{ $labels.target }}: verification FAILED on {{ stripPort $labels.instance }}
+            {{- range query (printf `backup_verify_exit_code{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }},
+            some backups may not restore
           over: >-
             {{ $labels.target }}: failed verification alert cleared
           action: >-
-            Read the log of the verification. Make a new backup on another disk before you repair anything.
+            See why on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter explain backup`. Make a new backup on another disk before you repair anything.
           description: >-
             The stored data is damaged, or the verification itself did not work.
           runbook_url: /runbooks/BackupVerifyFailed
@@ -486,7 +500,8 @@ groups:
         for: 5m
         expr: |-
           increase(backup_lost_total[1d]) > 0
-          and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
+          and on (job, instance, target, item) ${newest} > 0
+          unless on (job, instance, target, item) backup_history_lost_seconds
         condition: increase(backup_lost_total[1d]) > 0
         while: |-
           backup_last_success_timestamp_seconds == 0
@@ -494,7 +509,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: |-
           backup_lost_total
-          and on (job, instance, target, item) backup_last_success_timestamp_seconds
+          and on (job, instance, target, item) ${newest}
         removed: ${item_gone}
         labels:
           severity: warning
@@ -509,9 +524,32 @@ groups:
           description: *lost_description
           runbook_url: /runbooks/BackupLost
 
+      - alert: BackupHistoryLost
+        # The exporter tells a loss from a retention and from another disk, and reports it for a week.
+        for: 5m
+        expr: backup_history_lost_seconds > 0
+        identity: [job, instance, target, item]
+        healthy: backup_lost_total
+        removed: ${item_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            ${span}
+            {{ $labels.target }}: {{ template "span" $value }} of backups{{ with $labels.item }} of ${item}{{ end }} are GONE, only the newest are left
+          over: >-
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}lost history alert cleared
+          action: >-
+            Stop clean-up jobs (`prune`, `forget`), then see on {{ stripPort $labels.instance }} whether the backup disk is mounted, and who
+            deleted them. If you did it on purpose, set `usual-since` of the target.
+          description: >-
+            A file that was deleted or damaged before the newest backups cannot be restored from them.
+          runbook_url: /runbooks/BackupHistoryLost
+
       - alert: BackupUnreadable
         # A disk that is only plugged in for its backups is absent most of the time: once it was read, also before a restart of the
-        # exporter, its deadline counts. The label `state` stays as it was at first; the summary has the current one.
+        # exporter, its deadline counts. One that could not be looked into keeps its alert while it is away. The label `state` stays as it
+        # was at first; the summary has the current one.
         settings: {backup_label: item}
         for: 1h
         expr: |-
@@ -521,7 +559,12 @@ groups:
               or
               (
                 gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"} == 1
-                unless on (job, instance, source, item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+                unless on (job, instance, source, item) (
+                  gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+                  unless on (job, instance, item) label_replace(
+                    group by (job, instance, target) (backup_not_known_timestamp_seconds), "item", "$1", "target", "(.*)"
+                  )
+                )
                 unless on (job, instance, item) label_replace(
                   group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), "item", "$1", "target", "(.*)"
                 )
@@ -545,8 +588,7 @@ groups:
           action: >-
             See the reason and the command that helps on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
           description: >-
-            The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due,
-            it counts as overdue.
+            The backups of {{ $labels.target }} are not known, and may be fine. If no new one is seen in time, it counts as overdue.
           runbook_url: /runbooks/BackupUnreadable
 
       - alert: BackupsLeftOut
