@@ -300,7 +300,7 @@ fn check_mail(mail: &MailMessage) {
     );
     let known = [
         "!doctype", "html", "head", "meta", "title", "style", "body", "div", "main", "h1", "p",
-        "strong", "ul", "li", "table", "tr", "td", "a", "code", "footer",
+        "strong", "ul", "li", "table", "tr", "td", "a", "code", "footer", "br",
     ];
     for tag in mail.html.split('<').skip(1) {
         let name: String = tag
