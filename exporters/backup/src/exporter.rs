@@ -8,7 +8,7 @@ use std::time::Duration;
 use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::{Health, SourceReport};
-use gjallarhorn_service::http::{Head, Reply};
+use gjallarhorn_service::http::{Reply, Request};
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{ChildMain, Pace, Poll, Propose, Role, Unread};
 use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError};
@@ -169,14 +169,16 @@ impl Role for Backup {
             let of_data = read_back
                 .filter(|found| found.progress == Progress::Denied)
                 .and_then(|found| found.obstacle.as_ref());
-            for part in state.denied.iter().chain(of_data) {
+            // The failure of a target that is not known says the same.
+            let denied = state.denied.iter().filter(|_| !state.is_not_known());
+            for part in denied.chain(of_data) {
                 unread.push(Unread::denied(format!("{}: {part}", target.name)));
             }
         }
         unread
     }
 
-    fn answer(&self, request: &Head, now: Timestamp) -> Option<Reply> {
+    fn answer(&self, request: &Request, now: Timestamp) -> Option<Reply> {
         self.pings.as_ref()?.answer(request, now)
     }
 }

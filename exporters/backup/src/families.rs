@@ -30,8 +30,13 @@ families! {
     /// where its backups are.
     pub TARGET_INFO = gauge "backup_target_info" None [target, kind: KINDS, method: Method::WORDS, location];
     /// When the newest good backup was complete: one that the tool calls a success, that is not
-    /// empty and has not lost over 99 % of its size. 0 if there is none.
+    /// empty and has not lost over 99 % of its size. 0 if there is none. No series while that
+    /// is not known.
     pub LAST_SUCCESS = gauge "backup_last_success_timestamp_seconds" Seconds [target, item];
+    /// When something was last written that cannot be looked into: a restic repository without its
+    /// password, or a dated folder that cannot be listed. No good backup is newer, so the deadline
+    /// counts from then. No series otherwise.
+    pub NOT_KNOWN = gauge "backup_not_known_timestamp_seconds" Seconds [target, item];
     /// The moment that a restore of the newest good backup brings back: when the backup started.
     pub LAST_SUCCESS_START = gauge "backup_last_success_start_timestamp_seconds" Seconds [target, item];
     /// If no newer good backup is complete by then, it is overdue. From the schedule, the usual
@@ -44,6 +49,9 @@ families! {
     /// How often the newest good backup was gone at the next reading: deleted, or the repository
     /// was replaced.
     pub LOST = counter "backup_lost_total" None [target, item];
+    /// How far back the backups reached, of which all or all but the last few disappeared at once.
+    /// The series is there for a week, or until they are back.
+    pub HISTORY_LOST = gauge "backup_history_lost_seconds" Seconds [target, item];
     /// 1 if the schedule is switched off in the source (a suspended CronJob, a paused Velero
     /// schedule).
     pub PAUSED = gauge "backup_paused" None [target, item];
@@ -63,6 +71,8 @@ families! {
     pub LAST_ATTEMPT = gauge "backup_last_attempt_timestamp_seconds" Seconds [target, item];
     /// How the newest backup ended: one series for each outcome.
     pub LAST_RESULT = gauge "backup_last_result" None [target, item, result: Outcome::WORDS];
+    /// The exit code of the newest backup, if its job has reported one.
+    pub LAST_EXIT_CODE = gauge "backup_last_exit_code" None [target, item];
     /// Bytes that a restore of the newest backup would write.
     pub LAST_SIZE = gauge "backup_last_size_bytes" Bytes [target, item];
     /// Files in the newest backup.
@@ -90,12 +100,14 @@ families! {
     pub VERIFIED = gauge "backup_verified_timestamp_seconds" Seconds [target, item];
     /// When the stored data failed its newest verification. No series if that one was good.
     pub VERIFY_FAILED = gauge "backup_verify_failed_timestamp_seconds" Seconds [target, item];
-    /// When stored data was last read and was intact: a sample that the exporter read, a scrub, or
-    /// a verification that a job reported. For Velero, the oldest of its claims with data, and no
-    /// series without one. 0 if never.
+    /// The exit code of that failed verification, if its job has reported one.
+    pub VERIFY_EXIT_CODE = gauge "backup_verify_exit_code" None [target, item];
+    /// When stored data was last read and was intact: a sample or a dump that the exporter read, a
+    /// scrub, or a verification that a job reported. For Velero, the oldest of its claims with
+    /// data, and no series without one. 0 if never.
     pub READ_BACK = gauge "backup_read_back_timestamp_seconds" Seconds [target, item];
-    /// 1 for whether the newest backups were read back, or why not. For Velero, ZFS, and restic
-    /// with a password.
+    /// 1 for whether the newest backups were read back, or why not. For Velero, ZFS, restic
+    /// with a password, and dumps that were read.
     pub READ_BACK_STATE = gauge "backup_read_back_state" None [target, state: Progress::WORDS];
     /// What counts against `read-back-per-day` since 00:00 UTC.
     pub READ_BACK_BYTES = gauge "backup_read_back_today_bytes" Bytes [target];

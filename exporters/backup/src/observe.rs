@@ -112,7 +112,7 @@ impl Class {
         let current = state.filter(|_| target.is_current);
         match (self, record.ended) {
             (Class::Deadlines, None) => out.together(2, |out| deadline(at, record, out)),
-            (Class::Alerts, None) => out.together(10 + Outcome::ALL.len(), |out| {
+            (Class::Alerts, None) => out.together(11 + Outcome::ALL.len(), |out| {
                 state
                     .iter()
                     .for_each(|state| newest(at, &state.status, out));
@@ -126,7 +126,8 @@ impl Class {
                 }
             }),
             (Class::Details, None) => out.together(16, |out| {
-                out.push_some(&family::LAST_SUCCESS_START, at, record.last_success_start);
+                let start = record.last_success_start.filter(|_| !record.is_closed);
+                out.push_some(&family::LAST_SUCCESS_START, at, start);
                 if state.is_some() && target.state.needs_reading(item) {
                     let time = target.state.last_read_back(item).unwrap_or(0);
                     out.push(&family::READ_BACK, at, time);
@@ -209,7 +210,10 @@ fn whole(target: &Shown<'_>, out: &mut SnapshotBuilder) {
 }
 
 fn deadline(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
-    out.push(&family::LAST_SUCCESS, at, record.last_success.unwrap_or(0));
+    match record.not_known() {
+        Some(written) => out.push(&family::NOT_KNOWN, at, written),
+        None => out.push(&family::LAST_SUCCESS, at, record.last_success.unwrap_or(0)),
+    };
     out.push_some(
         &family::DEADLINE,
         at,
@@ -225,6 +229,7 @@ fn remembered(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
     );
     out.push(&family::FIRST_SEEN, at, record.first_seen);
     out.push(&family::LOST, at, record.lost);
+    out.push_some(&family::HISTORY_LOST, at, record.history.lost());
     for (part, _, state) in record.parts.states().filter(|_| record.is_expected()) {
         out.push(&family::PART, [at[0], at[1], part, state.word()], 1_u64);
     }
@@ -242,7 +247,9 @@ fn ended(at @ [target, item]: [&str; 2], record: &Record, why: Ended, out: &mut 
 fn newest(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
     out.push_some(&family::USUAL_SIZE, at, status.usual.size);
     out.push_some(&family::USUAL_FILES, at, status.usual.files);
-    let Some(last) = &status.last else { return };
+    let Some(last) = status.last_known() else {
+        return;
+    };
     out.push_states(
         &family::LAST_RESULT,
         [at[0], at[1], ""],
@@ -256,7 +263,9 @@ fn details(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
     out.push_some(&family::SNAPSHOTS, at, status.count);
     out.push_some(&family::OLDEST, at, status.oldest.map(seconds));
     out.push_some(&family::USUAL_DURATION, at, status.usual.duration);
-    let Some(last) = &status.last else { return };
+    let Some(last) = status.last_known() else {
+        return;
+    };
     out.push(&family::LAST_ATTEMPT, at, seconds(last.finished));
     out.push_some(&family::LAST_ADDED, at, last.added);
     out.push_some(&family::LAST_ERRORS, at, last.errors);
@@ -269,6 +278,16 @@ fn details(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
 }
 
 fn present(at: [&str; 2], state: &ItemState, out: &mut SnapshotBuilder) {
+    out.push_some(
+        &family::LAST_EXIT_CODE,
+        at,
+        state.exit_codes.backup.map(i64::from),
+    );
+    out.push_some(
+        &family::VERIFY_EXIT_CODE,
+        at,
+        state.exit_codes.verify.map(i64::from),
+    );
     out.push_some(&family::BEHIND, at, state.behind);
     out.push_some(&family::RUNNING_SINCE, at, state.running_since.map(seconds));
     out.push_some(&family::RUN_DEADLINE, at, state.run_deadline.map(seconds));

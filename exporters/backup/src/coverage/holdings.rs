@@ -241,9 +241,14 @@ impl Holder {
             .watched()
             .filter_map(|(_, record)| record.last_success_start)
             .max();
+        // Nothing says what is in a backup that cannot be looked into.
+        let doubt = state.is_not_known().then(|| ReadBack {
+            is_doubtful: true,
+            ..ReadBack::default()
+        });
         Holdings {
             newest,
-            read_back: state.read_back.clone(),
+            read_back: doubt.map(Arc::new).or_else(|| state.read_back.clone()),
             contents: found.contents.into_iter().filter_map(judged).collect(),
             // What `covers` names may have been in an item whose backups have all expired.
             declared: if state.volumes.expired.is_empty() {

@@ -2,7 +2,7 @@
 //!
 //! Files whose names differ only in a date are a series. [`series`] finds those that come
 //! regularly, [`rounds`] makes backups of them, and [`writing`] leaves out what is still being
-//! written.
+//! written. [`checked`] refuses what was read and is broken.
 //!
 //! The tools `files` and `s3` share this. [`parse`] reads the names.
 
@@ -20,6 +20,7 @@ use crate::memory::{dumps_file, warn_unless_stored};
 use crate::model::{Backup, FAST_CLOCK, Item, Outcome, Reading};
 use crate::tools::Paths;
 
+mod checked;
 pub(crate) mod parse;
 mod rounds;
 mod series;
@@ -27,7 +28,10 @@ mod series;
 mod tests;
 mod writing;
 
-use series::{Memory, ONE_RUN, Regular};
+pub(crate) use checked::Check;
+pub(crate) use series::ONE_RUN;
+use series::{Memory, Regular};
+pub(crate) use writing::QUIET;
 use writing::Writing;
 
 /// So many names are shown in a note.
@@ -48,6 +52,9 @@ pub(crate) struct Dump {
     pub(crate) files: Option<u64>,
     /// When it was last written to, if it can be seen before it is whole.
     pub(crate) written: Option<Timestamp>,
+    /// Whether it is a folder that cannot be looked into.
+    pub(crate) is_closed: bool,
+    pub(crate) check: Check,
 }
 
 impl Dump {
@@ -68,7 +75,22 @@ impl Dump {
             size,
             files: None,
             written: None,
+            is_closed: false,
+            check: Check::None,
         }
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        &self.name
+    }
+
+    pub(crate) fn series(&self) -> &str {
+        &self.of.series
+    }
+
+    /// Whether it has this size, and was last written at this time in seconds since 1970.
+    pub(crate) fn is_file(&self, size: u64, written: i64) -> bool {
+        self.size == Some(size) && self.written.map(Timestamp::as_second) == Some(written)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -80,6 +102,7 @@ impl Dump {
         Backup {
             size: self.size,
             files: self.files,
+            is_closed: self.is_closed,
             ..Backup::new(finished, Outcome::Ok)
         }
     }
@@ -109,7 +132,11 @@ impl Dumps {
 
     /// The reading of a target that has these files at `now`.
     pub(crate) fn reading(&mut self, dumps: Vec<Dump>, now: Timestamp) -> Reading {
-        let mut dumps = whole(dumps);
+        self.reading_of_whole(whole(dumps), now)
+    }
+
+    /// The same for files that have been through [`whole`].
+    pub(crate) fn reading_of_whole(&mut self, mut dumps: Vec<Dump>, now: Timestamp) -> Reading {
         let ahead = dumps.split_off(
             dumps.partition_point(|dump| dump.time <= now.as_second() + FAST_CLOCK.as_secs()),
         );
@@ -129,14 +156,17 @@ impl Dumps {
         };
         for item in reading.items.values_mut() {
             item.count = Some(dumps.len());
+            item.generations = Some(series::generations(&dumps, &regular));
             // The size that the model remembers has that of a series which is gone.
             item.sizes_vary |= memory.has_fewer_sizes_than(&before);
             if item.sizes_vary {
                 compare_with_nothing(&mut item.backups);
             }
             add_never_filled(item, &dumps, &regular);
+            checked::refuse_broken(item, &dumps, &regular);
             item.backups.extend(ahead.iter().map(Dump::backup));
         }
+        reading.read_back = checked::read_back(&dumps, &regular);
         reading.notes.extend(note(
             "Still being written:",
             unfinished.iter().map(String::as_str),
@@ -151,7 +181,7 @@ impl Dumps {
 }
 
 /// Oldest first, without signatures, and with the pieces of a split archive as one.
-fn whole(mut dumps: Vec<Dump>) -> Vec<Dump> {
+pub(crate) fn whole(mut dumps: Vec<Dump>) -> Vec<Dump> {
     let signatures = dumps.iter().filter_map(|dump| signed(&dump.name));
     let mut signatures: BTreeMap<String, bool> =
         signatures.map(|name| (name.to_owned(), false)).collect();

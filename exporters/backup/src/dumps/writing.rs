@@ -1,14 +1,15 @@
 //! A file or a folder that is small because it is still being written is no shrunken backup.
+//! One that will be read back is no backup until then.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::Dump;
+use super::{Check, Dump};
 
 /// What was not written to for so long is complete (seconds).
-pub(super) const QUIET: i64 = 600;
+pub(crate) const QUIET: i64 = 600;
 /// The same for a file that has not been seen to grow.
 const BRIEFLY: i64 = 60;
 
@@ -48,7 +49,11 @@ impl Writing {
                 .rfind(|before| before.of.series == dump.of.series && !before.is_empty());
             // Nothing but time shows that a folder is complete.
             let is_folder = dump.files.is_some() && !dump.is_empty();
-            if (is_folder || has_grown || is_new) && is_small(&dump, before.or(taken)) {
+            // The first reading cannot know whether it has counted before.
+            let is_unread = dump.check == Check::Pending && seen.is_some();
+            if is_unread
+                || ((is_folder || has_grown || is_new) && is_small(&dump, before.or(taken)))
+            {
                 // It is being overwritten, or it was taken for whole too early. Without it, it
                 // would count as deleted.
                 kept.extend(taken.filter(|taken| taken.name == dump.name).cloned());

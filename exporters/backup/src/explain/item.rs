@@ -76,6 +76,13 @@ pub(super) fn watched(
         let _ = writeln!(out, "  {name}");
     }
     let _ = match record.last_success {
+        Some(last) if record.is_closed => {
+            writeln!(
+                out,
+                "  last good   not known, last written {}",
+                ago(since(last))
+            )
+        }
         Some(last) => writeln!(out, "  last good   {}{}", ago(since(last)), details(state)),
         None if record.lost > 0 => {
             writeln!(out, "  last good   GONE: there was one, and none is left")
@@ -86,6 +93,10 @@ pub(super) fn watched(
             span(since(record.first_seen))
         ),
     };
+    if let Some(reach) = record.history.lost() {
+        let reach = span(Duration::from_secs(reach));
+        let _ = writeln!(out, "  history     GONE: it reached back {reach}");
+    }
     if let Some(state) = state {
         newest(state, now, out);
     }

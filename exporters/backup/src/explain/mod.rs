@@ -32,7 +32,10 @@ enum Condition {
     /// Some of the stored data cannot be read back.
     Damaged,
     VerifyFailed,
-    Unreadable,
+    /// Its source cannot be read, or its newest backup cannot be looked into.
+    NotKnown,
+    /// Its older backups disappeared at once.
+    HistoryLost,
     /// The newest backup failed, is incomplete or empty. An older one is young enough.
     NewestBad,
     /// Its good backups have expired, and the next one is not overdue.
@@ -43,12 +46,17 @@ enum Condition {
     Shrunk,
     /// Its schedule is switched off, and a backup was left out.
     Paused,
+    /// A read-back was set up, and has not worked for days.
+    ReadBackLate,
     /// Its source was read before, and does not exist now: a disk that is only plugged in for its
     /// backups.
     NotThere,
     /// Its first backup is not due yet.
     NoneYet,
-    Good,
+    /// Everything has a good backup.
+    Made,
+    /// And each was read back lately.
+    ReadBack,
 }
 
 impl Condition {
@@ -70,6 +78,7 @@ impl Condition {
                     is(|item| item.verify_failed.is_some()),
                     Condition::VerifyFailed,
                 ),
+                (record.history.lost().is_some(), Condition::HistoryLost),
                 (
                     is(|item| item.status.last_bad().is_some()),
                     Condition::NewestBad,
@@ -95,7 +104,9 @@ impl Condition {
                 state.is_damaged() || state.unreadable > Some(0),
                 Condition::Damaged,
             ),
-            (is_unreadable, Condition::Unreadable),
+            (is_unreadable || state.is_not_known(), Condition::NotKnown),
+            (read_back::is_late(state, now), Condition::ReadBackLate),
+            (!read_back::is_recent(state, now), Condition::Made),
             (is_away, Condition::NotThere),
             (!state.has_backups(), Condition::NoneYet),
         ];
@@ -107,7 +118,7 @@ impl Condition {
             .filter_map(of_item)
             .chain(of_source)
             .min()
-            .unwrap_or(Condition::Good)
+            .unwrap_or(Condition::ReadBack)
     }
 
     fn word(self) -> &'static str {
@@ -115,16 +126,19 @@ impl Condition {
             Condition::Damaged => "DAMAGED",
             Condition::VerifyFailed => "verify FAILED",
             Condition::Lost => "LOST",
+            Condition::HistoryLost => "history LOST",
             Condition::PartMissing => "part missing",
             Condition::Expired => "expired",
             Condition::Shrunk => "much smaller",
             Condition::Paused => "paused",
             Condition::Overdue(_) => "OVERDUE",
-            Condition::Unreadable => "cannot be read",
+            Condition::NotKnown => "not known",
+            Condition::ReadBackLate => "read-back late",
             Condition::NewestBad => "newest is bad",
             Condition::NotThere => "not there now",
             Condition::NoneYet => "none yet",
-            Condition::Good => "good",
+            Condition::Made => "made",
+            Condition::ReadBack => "read back",
         }
     }
 }
@@ -159,7 +173,7 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
         .map(|coverage| coverage.explain(now))
         .unwrap_or_default();
     out += &lacking;
-    write_caveats(&rows, !coverage.is_empty(), &mut out);
+    write_forgotten(&rows, &mut out);
     for (name, copies) in role.assets(now) {
         let _ = writeln!(
             out,
@@ -200,27 +214,18 @@ fn worst_first<'r>(role: &'r Backup, health: &[SourceReport], now: Timestamp) ->
     rows
 }
 
-/// What the condition of a target does not show: items that are no longer watched, and backups that
-/// nobody has read back.
-fn write_caveats(rows: &[Row<'_>], has_coverage: bool, out: &mut String) {
-    let (mut forgotten, mut unverified) = (Vec::new(), Vec::new());
+/// The items that are no longer watched, which the condition of their target does not show.
+fn write_forgotten(rows: &[Row<'_>], out: &mut String) {
+    let mut names = Vec::new();
     for Row { target, state, .. } in rows {
         for (name, _, why) in state.ended() {
             if why == Ended::Old {
-                forgotten.push(format!("{} ({name})", target.name));
+                names.push(format!("{} ({name})", target.name));
             }
         }
-        // The claims of Velero are read back one by one, and the line `not read back` names them.
-        let has_claims = state.volumes.storage.is_some() && has_coverage;
-        let mut items = state.items.keys();
-        if !has_claims && items.all(|item| state.last_read_back(item).is_none()) {
-            unverified.push(target.name.clone());
-        }
     }
-    for (heading, names) in [("forgotten", forgotten), ("never verified", unverified)] {
-        if !names.is_empty() {
-            let _ = writeln!(out, "{heading:<16}{}", names.join(", "));
-        }
+    if !names.is_empty() {
+        let _ = writeln!(out, "{:<16}{}", "forgotten", names.join(", "));
     }
 }
 
@@ -338,7 +343,12 @@ impl<'r> Row<'r> {
                 let _ = writeln!(out, "  store       {store} CANNOT BE USED: {reason}");
             }
         }
-        if let Some(part) = state.denied.as_ref().or(state.incomplete.as_ref()) {
+        if let Some(part) = state.denied.as_ref().or(state.incomplete.as_ref())
+            && self
+                .error
+                .as_ref()
+                .is_none_or(|error| !error.contains(part))
+        {
             let _ = writeln!(out, "  not read    {part}");
         }
         if let Some(count) = state.stale_locks.filter(|count| *count > 0) {

@@ -2,11 +2,43 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
+use std::time::Duration;
 
-use crate::model::read_back::{Presence, ReadBack};
+use gjallarhorn_service::Timestamp;
+
+use super::item::age;
+use crate::model::read_back::{Presence, Progress, ReadBack};
+use crate::state::TargetState;
 
 /// Of one kind.
 const MOST_LINES: usize = 5;
+
+/// A monthly scrub fits into 35 days.
+const RECENT: Duration = Duration::from_hours(35 * 24);
+/// The alert `BackupNotReadBack` waits so long.
+const LATE: Duration = Duration::from_hours(72);
+
+/// Whether all that has data and a schedule was read back lately.
+pub(super) fn is_recent(state: &TargetState, now: Timestamp) -> bool {
+    let times = state
+        .watched()
+        .filter(|(name, record)| record.is_expected() && state.needs_reading(name))
+        .map(|(name, _)| state.last_read_back(name));
+    let oldest = times.min().flatten();
+    oldest.is_some_and(|time| age(time, now) <= RECENT)
+}
+
+/// Whether something hinders the read-back, and none has worked for days.
+pub(super) fn is_late(state: &TargetState, now: Timestamp) -> bool {
+    let is_hindered = matches!(
+        state.read_back.as_ref().map(|found| found.progress),
+        Some(Progress::Denied | Progress::Limit | Progress::Failed)
+    );
+    let times = state
+        .watched()
+        .map(|(name, record)| state.last_read_back(name).unwrap_or(record.first_seen));
+    is_hindered && times.max().is_some_and(|time| age(time, now) > LATE)
+}
 
 pub(super) fn write(read_back: &ReadBack, out: &mut String) {
     lines(

@@ -8,6 +8,7 @@ use gjallarhorn_service::FailureKind;
 use jiff::Timestamp;
 
 use super::content::Content;
+use super::history::Disk;
 use super::read_back::ReadBack;
 use super::schedule::Schedule;
 use super::volumes::Volumes;
@@ -61,6 +62,8 @@ pub struct Backup {
     /// Its volumes or folders. `None` if the source does not know them; an empty list if it has
     /// none.
     pub parts: Option<Arc<Parts>>,
+    /// Whether it cannot be looked into. It moves the deadline, and is shown as not known.
+    pub is_closed: bool,
 }
 
 impl Backup {
@@ -76,6 +79,7 @@ impl Backup {
             added: None,
             errors: None,
             parts: None,
+            is_closed: false,
         }
     }
 
@@ -99,6 +103,15 @@ impl Backup {
     }
 }
 
+/// The exit codes that jobs have reported.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ExitCodes {
+    /// That of the newest backup.
+    pub(crate) backup: Option<i32>,
+    /// That of the newest verification, if it failed.
+    pub(crate) verify: Option<i32>,
+}
+
 /// One sequence of backups of the same thing: those of one host and its folders, of one Velero
 /// schedule, of one dataset.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -111,6 +124,8 @@ pub struct Item {
     pub backups: Vec<Backup>,
     /// How many there are that something can be restored from, if not all are listed above.
     pub count: Option<usize>,
+    /// How many of them do not need each other, if `count` has their parts or increments too.
+    pub(crate) generations: Option<usize>,
     /// When the next one is expected, if the source itself says so. It is used unless the
     /// configuration gives a schedule.
     pub schedule: Option<Schedule>,
@@ -126,6 +141,8 @@ pub struct Item {
     pub(crate) verify_failed: Option<Timestamp>,
     /// What went wrong with the newest backup, for `explain`.
     pub problem: Option<String>,
+    /// How its jobs ended, if they report that.
+    pub(crate) exit_codes: ExitCodes,
     /// Whether `backups` says nothing of what can be restored: they are the runs of a job, or only
     /// the newest of many files. They are not counted then.
     pub(crate) is_excerpt: bool,
@@ -170,6 +187,8 @@ pub struct Reading {
     pub stale_locks: Option<u64>,
     /// Bytes that can still be written where the backups are stored.
     pub(crate) free_bytes: Option<u64>,
+    /// What they are stored on, if that is a disk of this machine or a mount.
+    pub(crate) disk: Option<Disk>,
     /// The places that the tool stores backups in, by name, if it says whether it can use them.
     /// `Err` holds its reason why not.
     pub stores: BTreeMap<String, Result<(), String>>,
@@ -192,6 +211,8 @@ pub struct Reading {
     pub(crate) volumes: Volumes,
     /// A part that is left out for lack of a permission, with the command that helps.
     pub(crate) denied: Option<String>,
+    /// Whether the job may still open a newest backup that is closed. Nobody is asked to then.
+    pub(crate) may_open: bool,
     /// What was found in the backups, if the source can look into them.
     pub read_back: Option<ReadBack>,
 }

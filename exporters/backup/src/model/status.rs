@@ -116,6 +116,12 @@ impl Status {
         (status, good)
     }
 
+    /// The newest backup, if it can be looked into.
+    #[must_use]
+    pub(crate) fn last_known(&self) -> Option<&Backup> {
+        self.last.as_ref().filter(|last| !last.is_closed)
+    }
+
     /// The newest backup, if it is not good.
     #[must_use]
     pub(crate) fn last_bad(&self) -> Option<&Backup> {

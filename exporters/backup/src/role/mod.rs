@@ -181,7 +181,7 @@ impl Backup {
         if target.kind != "runs" {
             runs::add_verification(&mut reading, &target.history);
         }
-        let left_out = reading.left_out.clone();
+        let (left_out, may_open) = (reading.left_out.clone(), reading.may_open);
         let found = coverage.map(|coverage| coverage.find(&target.name, &mut reading));
 
         let (before, _) = target.state();
@@ -214,6 +214,12 @@ impl Backup {
 
         match left_out {
             Some((kind, reason)) => Err(Failure::new(kind, "read", "every backup").because(reason)),
+            None if state.is_not_known() && !may_open => {
+                let what = format!("the backups in {}", target.location);
+                let why = state.denied.as_ref().or(state.notes.last()).cloned();
+                let failure = Failure::new(FailureKind::Denied, "look into", what);
+                Err(failure.because(why.unwrap_or_else(|| "one cannot be listed".to_owned())))
+            }
             None => Ok(()),
         }
     }

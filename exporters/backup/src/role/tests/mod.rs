@@ -15,6 +15,8 @@ use crate::kubernetes::testing::ApiServer;
 use crate::tools::runs::parse::exit_code::Origin;
 use crate::tools::runs::parse::run::Event;
 
+mod reading;
+mod history;
 mod size;
 mod states;
 mod velero;
@@ -308,7 +310,7 @@ fn the_board_begins_with_what_needs_somebody() {
     let stage = stage(folder.path(), config);
     stage.rounds(at(NOON));
     let text = stage.role.explain(at(NOON));
-    let board = "OVERDUE         b2\ncannot be read  gone\ngood            fine, nas\nnever verified  b2, gone, fine, nas\n\
+    let board = "OVERDUE         b2\nnot known       gone\nmade            fine, nas\n\
                  copies          photos: NOT ENOUGH (1 of 2 fresh, 0 of 1 in another house): b2 offsite NOT FRESH, nas\n\n\
                  b2: OVERDUE\n";
     assert!(text.starts_with(board), "{text}");
@@ -341,7 +343,7 @@ fn a_verification_is_recorded_for_a_target_of_any_kind() {
             Origin::of(&["pg_restore".to_owned()]),
             at(time),
         );
-        run.unwrap().end(exit_code, at(time + 60)).unwrap();
+        run.unwrap().end(exit_code, b"", at(time + 60)).unwrap();
     };
     let stage = stage(folder.path(), DUMPS);
     let verified = || {

@@ -37,6 +37,8 @@ pub(super) struct Contents {
     unread: Option<String>,
     /// A part that may not be read.
     pub(super) denied: Option<String>,
+    /// Whether it cannot be listed, or only parts of it that have no data.
+    pub(super) is_closed: bool,
     /// The newest time of anything in it. That of a folder moves whenever a file is created in it.
     written: Timestamp,
     /// When something in it was last created, also if it was given an old time.
@@ -68,10 +70,12 @@ impl Contents {
         });
         match unread {
             Ok(left_out) => {
+                contents.is_closed = left_out.denied.is_some() && contents.size == 0;
                 contents.unread = left_out.why;
                 contents.denied = left_out.denied;
             }
             Err(failure) => {
+                contents.is_closed = true;
                 contents.unread = Some(chain(&failure));
                 if failure.kind == FailureKind::Denied {
                     contents.denied.clone_from(&contents.unread);
@@ -112,8 +116,9 @@ impl Contents {
         let age = now.duration_since(self.read).abs();
         let was_quiet = self.read.duration_since(self.written) >= QUIET
             && self.read.as_second() - self.changed >= QUIET.as_secs();
-        let is_due = is_newest
-            && (!was_quiet || (self.entries < CHEAP && self.unread.is_none()) || age >= AGAIN);
+        let is_cheap = self.entries < CHEAP;
+        let is_due = (self.is_closed && is_cheap)
+            || (is_newest && (!was_quiet || (is_cheap && self.unread.is_none()) || age >= AGAIN));
         // An older one that was not complete is read once more.
         let was_early = !was_quiet && age >= QUIET;
         self.stamp == stamp(own) && !is_due && !was_early
@@ -135,6 +140,7 @@ impl Contents {
         let dump = |name, finished, size, files, written| {
             let mut dump = Dump::new(name, finished, size);
             (dump.files, dump.written) = (files, Some(written));
+            dump.is_closed = self.is_closed;
             dump
         };
         if self.size().is_none_or(|size| size == 0)

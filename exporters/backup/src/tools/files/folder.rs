@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fs::Metadata;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
+use std::time::Duration;
 
 use gjallarhorn_service::{Failure, Timestamp as Clock};
 use jiff::Timestamp;
@@ -11,11 +12,13 @@ use jiff::tz::TimeZone;
 
 use super::contents::Contents;
 use super::modified;
+use super::read_back::Reader;
 use super::walk::{Budget, walk};
 use crate::dumps::parse::dated_name::{DatedName, Period};
 use crate::dumps::parse::file_name::{is_no_backup, is_unfinished};
-use crate::dumps::{Dump, Dumps, note};
+use crate::dumps::{Dump, Dumps, ONE_RUN, note, whole};
 use crate::model::Reading;
+use crate::tools::Paths;
 
 /// At least so many of the newest files of a folder are kept in memory.
 pub(super) const KEPT: usize = 500;
@@ -34,7 +37,8 @@ pub(super) struct Filter {
 
 /// What is kept from one reading to the next.
 pub(super) struct Folder {
-    pub(super) dumps: Dumps,
+    dumps: Dumps,
+    pub(super) reader: Reader,
     /// Of the folders in it, by name.
     contents: BTreeMap<String, Contents>,
     /// How many entries of those the last reading looked at.
@@ -49,12 +53,18 @@ struct Entry {
 }
 
 impl Folder {
-    pub(super) fn new(dumps: Dumps) -> Folder {
+    pub(super) fn new(paths: &Paths) -> Folder {
         Folder {
-            dumps,
+            dumps: Dumps::new(paths),
+            reader: Reader::new(paths),
             contents: BTreeMap::new(),
             looked_at: 0,
         }
+    }
+
+    /// The time until a file is looked at again that is being written, or waits to be read.
+    pub(super) fn next_in(&self) -> Option<Duration> {
+        self.dumps.next_in().or(self.reader.next_in())
     }
 
     /// The text names a part that may not be read.
@@ -109,7 +119,10 @@ impl Folder {
                 others.iter().map(|entry| &*entry.name),
             )
         });
-        let mut reading = self.dumps.reading(dumps, now);
+        let mut dumps = whole(dumps);
+        self.reader.check(path, &mut dumps, now)?;
+        let mut reading = self.dumps.reading_of_whole(dumps, now);
+        reading.may_open = self.may_open(&folders, now);
         reading.notes.extend(nothing.flatten());
         reading.notes.extend(
             folders
@@ -123,10 +136,24 @@ impl Folder {
             }
         }
         reading.incomplete = left_out.why;
-        // The newest backup shows how the job writes them now.
-        let newest = folders.first().and_then(|one| self.contents.get(&one.name));
+        // The newest backup that is not empty shows how the job writes them now.
+        let mut newest = folders
+            .iter()
+            .filter_map(|one| self.contents.get(&one.name));
+        let newest = newest.find(|contents| contents.size() != Some(0));
         let in_newest = newest.and_then(|contents| contents.denied.clone());
         Ok((reading, left_out.denied.or(in_newest)))
+    }
+
+    /// Whether the job of the newest folder may still be running, and has opened the one before it
+    /// at its end.
+    fn may_open(&self, folders: &[Entry], now: Timestamp) -> bool {
+        let [newest, before, ..] = folders else {
+            return false;
+        };
+        let before = self.contents.get(&before.name);
+        now.duration_since(newest.finished).as_secs() < ONE_RUN
+            && before.is_some_and(|before| !before.is_closed)
     }
 
     /// Looks into folders, newest first. Those that were left for lack of time have their turn at

@@ -7,7 +7,7 @@
 //!   of a tree.
 //!
 //! This file reads markers and canaries, [`folder`] and [`tree`] the rest. Which files are one
-//! backup is decided in [`crate::dumps`].
+//! backup is decided in [`crate::dumps`]. [`read_back`] reads compressed dumps to their end.
 
 use std::fs::{self, Metadata};
 use std::os::unix::fs::MetadataExt as _;
@@ -22,7 +22,6 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{Method, Open, Paths, Source};
-use crate::dumps::Dumps;
 use crate::dumps::parse::dated_name::DatedName;
 use crate::model::read_back::Wanted;
 use crate::model::{Backup, Item, Outcome, Reading};
@@ -32,7 +31,9 @@ mod contents;
 mod folder;
 mod mount;
 pub(crate) mod parse;
+mod read_back;
 mod tree;
+mod unpack;
 mod walk;
 
 use folder::{Filter, Folder};
@@ -126,6 +127,29 @@ impl TryFrom<Keys> for Config {
     }
 }
 
+impl Config {
+    /// Whether it shows how old the copy in `folder` is.
+    pub(crate) fn has_copy(&self, folder: &Path) -> bool {
+        match self.kind {
+            Kind::Folder | Kind::Tree => self.path == folder,
+            Kind::Marker | Kind::Canary => self.path.starts_with(folder),
+        }
+    }
+
+    /// Whether it reads the dumps in `folder` with this pattern, in which `*` is mostly a date.
+    pub(crate) fn has_dumps(&self, folder: &Path, pattern: &str) -> bool {
+        let has_name = |name: &DatedName| {
+            let names = ["2026-12-18", "20261218", "2026-12-18_0230"].map(|date| pattern.replace('*', date));
+            names.iter().any(|sample| name.read(sample, &jiff::tz::TimeZone::UTC).is_some())
+        };
+        match self.kind {
+            Kind::Folder => self.path == folder && self.filter.name.as_ref().is_none_or(has_name),
+            Kind::Marker => self.path == folder.join(pattern),
+            Kind::Canary | Kind::Tree => false,
+        }
+    }
+}
+
 impl Open for Config {
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
         Box::new(Files::new(self, paths))
@@ -174,6 +198,8 @@ impl Source for Files {
             .any(Backup::is_good);
         reading.is_blank = self.mount.is_away(disk, has_backups, reading.is_blank);
 
+        reading.disk = crate::stores::disk::of_folder(disk);
+
         // Below a bare mount point lies another disk.
         let disk = statvfs(disk).ok().filter(|_| !reading.is_blank);
         let free_bytes =
@@ -191,7 +217,7 @@ impl Source for Files {
     }
 
     fn next_in(&self) -> Option<Duration> {
-        self.folder.dumps.next_in()
+        self.folder.next_in()
     }
 }
 
@@ -244,7 +270,7 @@ impl Files {
                 path,
                 ..config.clone()
             },
-            Folder::new(Dumps::new(paths)),
+            Folder::new(paths),
         );
         Files {
             config,
@@ -271,7 +297,8 @@ impl Files {
             _ => tree::read(path, filter.min_size, self.budget, now)?,
         };
         self.denied = denied;
-        let took = began.elapsed();
+        // Dumps are read back only once, so their time asks for no rest.
+        let took = began.elapsed().saturating_sub(self.folder.reader.took);
         self.last =
             (took >= SLOW).then(|| (reading.clone(), gjallarhorn_service::Timestamp::now(), took));
         Ok(reading)

@@ -1,8 +1,8 @@
 //! A restic repository, read without `restic`: no lock is taken and nothing is written.
 //!
 //! With the password every snapshot says what it holds; each is read once ([`snapshots`]), and
-//! [`items`] makes a reading of them. Without it there are only the times of files. [`locks`] show
-//! what is running. [`read_back`] looks into the newest snapshots.
+//! [`items`] makes a reading of them. Without it nothing is known but the times of files. [`locks`]
+//! show what is running. [`read_back`] looks into the newest snapshots.
 //!
 //! [`config`] is the key `restic` of a target, and [`parse`] knows the format of the files.
 
@@ -78,16 +78,28 @@ impl Source for Restic {
     }
 }
 
-/// One item of all snapshots, by the times of their files.
+/// What helps a target that has no password.
+const NO_PASSWORD: &str = "snapshots are encrypted, and there is no password. Add `password-file: FILE` below \
+    `repository`, and then run `sudo gjallarhorn-exporter setup`. Or keep it to yourself, and let the job report: \
+    `runs: {}` in place of `restic`";
+
+/// One item of all snapshots, by the times of their files. They show only that nothing newer has
+/// come: `restic tag` writes an old snapshot anew.
 fn by_file_times(listed: &Listed, now: Timestamp) -> Result<Reading, Failure> {
-    let backup = |file: &&Entry| Some(Backup::new(file.modified?, Outcome::Ok));
+    let backup = |file: &&Entry| {
+        Some(Backup {
+            is_closed: true,
+            ..Backup::new(file.modified?, Outcome::Ok)
+        })
+    };
     match listed.values().map(backup).collect::<Option<Vec<Backup>>>() {
         Some(mut backups) => {
             backups.sort_by_key(|backup| backup.finished);
             // Items with names were read with a password, which has been taken out of the
             // configuration.
             let gone = Gone::Removed { except: BTreeSet::new() };
-            Ok(Reading { gone, ..Reading::of_one(excerpt::item(backups, now)) })
+            let denied = Some(NO_PASSWORD.to_owned());
+            Ok(Reading { gone, denied, ..Reading::of_one(excerpt::item(backups, now)) })
         }
         None => Err(Failure::new(FailureKind::Unsupported, "read", "the times of snapshots")
             .because("the server does not report them; add `password-file`, and they are read from the snapshots")),
@@ -140,6 +152,7 @@ impl Restic {
             unreadable,
             stale_locks,
             free_bytes: self.store.free_bytes(),
+            disk: self.store.folder().and_then(crate::stores::disk::of_folder),
             ..reading
         })
     }
@@ -179,11 +192,20 @@ impl Restic {
     /// An empty list is believed only of a repository: the folder of a disk that is not mounted is
     /// empty too.
     fn check_repository(&mut self) -> Result<(), Failure> {
-        match self.store.get("config", FILE_LIMIT) {
-            Err(failure) if failure.is_absent() => Err(failure.because(
+        let Err(failure) = self.store.get("config", FILE_LIMIT) else {
+            return Ok(());
+        };
+        match (self.store.folder(), failure.kind) {
+            (Some(_), FailureKind::Absent) => Err(failure.because(
                 "there is no restic repository; is the disk mounted, and is it the directory that holds `config`?",
             )),
-            _ => Ok(()),
+            // The file is there.
+            (Some(_), _) => Ok(()),
+            // Not `absent`: that is the state of a disk in a drawer, which is no fault.
+            (None, FailureKind::Absent) => Err(Failure { kind: FailureKind::Refused, ..failure }.because(
+                "the server has no restic repository at this address; if it had one, find out who deleted it",
+            )),
+            (None, _) => Err(failure),
         }
     }
 

@@ -72,7 +72,7 @@ pub(super) const OK: State = State {
     has_two_parts: false,
     is_paused: false,
     store: Store::Readable,
-    sign: |page| !page.is_late() && page.explained.starts_with("good "),
+    sign: |page| !page.is_late() && is_healthy(&page.explained),
 };
 
 const LATE: &[(u64, Made)] = &[(98, Good), (74, Good), (50, Good)];
@@ -94,7 +94,7 @@ pub(super) const STATES: [State; 16] = [
         name: "dead for 60 days, beside a good one",
         backups: &[(62 * 24, Good), (61 * 24, Good), (60 * 24, Good)],
         has_neighbour: true,
-        sign: |page| page.explained.contains("shop") && !page.explained.starts_with("good "),
+        sign: |page| page.explained.contains("shop") && !is_healthy(&page.explained),
         ..OK
     },
     State {
@@ -126,7 +126,7 @@ pub(super) const STATES: [State; 16] = [
             (2, Lacking),
         ],
         has_two_parts: true,
-        sign: |page| page.explained.contains("wiki") && !page.explained.starts_with("good "),
+        sign: |page| page.explained.contains("wiki") && !is_healthy(&page.explained),
         ..OK
     },
     State {
@@ -187,7 +187,11 @@ pub(super) const STATES: [State; 16] = [
     State {
         name: "not readable",
         store: Store::Refusing,
-        sign: |page| page.explained.starts_with("cannot be read "),
+        sign: |page| page.explained.starts_with("not known "),
         ..OK
     },
 ];
+
+fn is_healthy(explained: &str) -> bool {
+    explained.starts_with("made ") || explained.starts_with("read back ")
+}

@@ -199,7 +199,7 @@ fn a_backup_that_expires_is_not_lost_and_one_that_is_deleted_before_is() {
         cluster.backup("monthly", 0, &[("db", MIB)]);
         cluster
             .seen(gone)
-            .has("t: good")
+            .has("t: made")
             .has("backup_data_expiry_timestamp_seconds{type=claim,data=home/db} 0");
         cluster.lists.get_mut("/backups").unwrap().pop();
         cluster.seen(gone);

@@ -117,7 +117,7 @@ fn claims_that_need_no_reading_do_not_hold_back_their_schedule() {
         .has(&format!("{} {}\n", of("nightly"), day(0)))
         .has(&format!("{} {}\n", of("weekly"), day(0)))
         .lacks(&of("objects"))
-        .lacks("never verified");
+        .has("t: read back");
 }
 
 #[test]

@@ -290,11 +290,11 @@ fn a_store_that_fails_is_no_empty_repository() {
         source.reading(at(NOW), None).unwrap_err().kind,
         FailureKind::Refused
     );
-    // The disk is not mounted any more.
+    // The bucket was emptied.
     lock(&memory.0).files.clear();
     let absent = text(source.reading(at(NOW), None));
     assert!(
-        absent.contains("no restic repository; is the disk mounted"),
+        absent.contains("refused: the server has no restic repository"),
         "{absent}"
     );
 }
@@ -454,10 +454,11 @@ fn without_a_password_there_are_the_times_of_files() {
         &paths("/nowhere".as_ref()),
     );
     let reading = source.reading(at(NOW), None).unwrap();
-    assert_eq!(
-        reading.items[""].backups,
-        vec![Backup::new(at("2026-12-18T03:00:00Z"), Outcome::Ok); 2]
-    );
+    let closed = Backup {
+        is_closed: true,
+        ..Backup::new(at("2026-12-18T03:00:00Z"), Outcome::Ok)
+    };
+    assert_eq!(reading.items[""].backups, vec![closed; 2]);
     assert_eq!((reading.unreadable, reading.stale_locks), (None, Some(0)));
     assert_eq!(memory.requests(), [LIST]);
     lock(&memory.0)
