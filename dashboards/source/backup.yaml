@@ -42,8 +42,9 @@ rows:
         title: Every backup
         about: >-
           The worst first. "Age of data" is how far back a restore would go, and the bar is full when the backup is overdue. "Read back" is
-          the time since stored data was read and was intact: by a sample of restic, a scrub, or a verification that a job reported. For
-          Velero, it is the oldest of its claims. A backup that is made by hand has no deadline, and not every tool tells a size.
+          the time since stored data was read and was intact: by a sample of restic, a whole dump, a scrub, or a verification that a job
+          reported. For Velero, it is the oldest of its claims. A backup that is made by hand has no deadline, and not every tool tells
+          a size.
         size: [24, 8]
         by: [instance, target, item]
         known: "backup_last_success_timestamp_seconds{@}"
@@ -62,7 +63,8 @@ rows:
           - of: A
             as: State
             words:
-              {0: ok green, 1: by hand blue, "1.5": has an alert orange, 2: paused blue, 3: shrunk orange, 4: none yet orange,
+              {0: read back green, "0.25": made green, 1: by hand blue, "1.5": has an alert orange, "1.75": not known orange,
+               2: paused blue, 3: shrunk orange, 4: none yet orange,
                5: incomplete orange, 6: lacks part orange, 7: FAILED red, 8: EMPTY red, 9: test failed red, 10: OVERDUE red, 11: DAMAGED red,
                12: LOST red}
           - {of: target, as: Backup, fits: 12}

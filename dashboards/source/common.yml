@@ -216,6 +216,7 @@ terms:
   backup_gaps: >-
     (@gaps(backup) or gjallarhorn_source_blocked_seconds{@host,role="backup"} unless gjallarhorn_source_up)
     unless on (job, instance, source) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}
+    or backup_not_known_timestamp_seconds{%1}
     or backup_source_incomplete{%1} == 1 or backup_left_out_targets{@host} > 0 or backup_left_out_items{%1,what!="details"}
   # The tool calls the newest backup a success, and it does not count.
   almost_empty: >-
@@ -235,10 +236,14 @@ terms:
       or 4 + (backup_last_success_timestamp_seconds{%1} == 0)
       or 3 + 0 * (backup_last_size_bytes{%1} < backup_usual_size_bytes / 2 or backup_last_files{%1} < backup_usual_files / 2)
       or 2 * (backup_paused{%1} == 1)
+      or 1.75 + 0 * backup_not_known_timestamp_seconds{%1}
       or 1.5 + 0 * backup_last_success_timestamp_seconds{%1} and on (target, item) @ringing(Backup.*; ,data="")
       or 1.5 + 0 * backup_last_success_timestamp_seconds{%1}
       and on (target) @ringing(Backup(Verify.*|NotReadBack|StoreUnavailable|StaleLock|SpaceLow))
-      or (0 * backup_deadline_timestamp_seconds{%1} or 1 + 0 * backup_last_success_timestamp_seconds{%1})
+      or (
+        0 * backup_deadline_timestamp_seconds{%1} and (backup_read_back_timestamp_seconds > 0) > time() - 35 * 86400
+        or 0.25 + 0 * backup_deadline_timestamp_seconds{%1} or 1 + 0 * backup_last_success_timestamp_seconds{%1}
+      )
       unless on (instance, target) (
         label_join(@unread(backup), "target", "", "item") or backup_source_incomplete == 1
       )

@@ -257,7 +257,8 @@ rows:
           - of: A
             as: State
             words:
-              {0: ok green, 1: by hand blue, "1.5": has an alert orange, 2: paused blue, 3: shrunk orange, 4: none yet orange,
+              {0: read back green, "0.25": made green, 1: by hand blue, "1.5": has an alert orange, "1.75": not known orange,
+               2: paused blue, 3: shrunk orange, 4: none yet orange,
                5: incomplete orange, 6: lacks part orange, 7: FAILED red, 8: EMPTY red, 9: test failed red, 10: OVERDUE red, 11: DAMAGED red,
                12: LOST red}
           - {of: target, as: Backup, fits: 12}

@@ -280,6 +280,16 @@ fn a_backup_that_has_never_run_is_not_green() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs Prometheus"]
+fn a_backup_that_is_not_known_is_not_green() -> Result<()> {
+    let labels = r#"instance="odin",target="offsite""#;
+    let prometheus = prometheus(&[("backup_not_known_timestamp_seconds", labels, 1, 0)])?;
+    let parts = ["❔ Weekly report", "offsite on odin: not known"];
+    assert_has(&report(prometheus.port, &[])?, &parts);
+    Ok(())
+}
+
+#[test]
 #[ignore = "needs Prometheus and libfaketime"]
 fn a_week_in_which_nothing_ran_is_not_green() -> Result<()> {
     let (phone, prometheus) = (Peer::start(Limits::documented())?, prometheus(&[])?);

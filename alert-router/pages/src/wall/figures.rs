@@ -6,7 +6,7 @@ use gjallarhorn_daemon::api::prometheus::Series;
 
 use super::named;
 use super::tile::{Kind, State, Tile};
-use crate::facts::without_backup::{LOST, NONE_YET};
+use crate::facts::without_backup::{LOST, NONE_YET, NOT_KNOWN};
 
 /// What a series is. The name of its variant is in the label `number`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,6 +37,8 @@ pub(super) enum Figure {
     NoneYet,
     /// One for each item whose good backups are all gone.
     Lost,
+    /// One for each item that cannot be looked into.
+    NotKnown,
     /// Is there if all schedules are paused.
     Paused,
     /// Seconds since the newest run, good or not, with the label `result`.
@@ -80,10 +82,18 @@ impl Figure {
         Figure::ReadBack,
         Figure::NoneYet,
         Figure::Lost,
+        Figure::NotKnown,
         Figure::Paused,
         Figure::LastRun,
         Figure::Bytes,
         Figure::Every,
+    ];
+
+    /// The words for the items of a backup that have no good one, the worst first.
+    pub(super) const LACKS: [(Figure, &str); 3] = [
+        (Figure::Lost, "LOST"),
+        (Figure::NoneYet, "none yet"),
+        (Figure::NotKnown, "not known"),
     ];
 
     fn query(self) -> String {
@@ -113,6 +123,7 @@ impl Figure {
             }
             Figure::NoneYet => NONE_YET.to_owned(),
             Figure::Lost => LOST.to_owned(),
+            Figure::NotKnown => NOT_KNOWN.to_owned(),
             Figure::Paused => "min by (instance, target) (backup_paused) == 1".to_owned(),
             Figure::LastRun => "bottomk by (instance, target) (1, (time() - backup_last_attempt_timestamp_seconds) \
                  * on (job, instance, target, item) group_right () (backup_last_result == 1))"
@@ -184,7 +195,7 @@ impl Figures {
     pub(super) fn state(&self, tile: &Tile) -> State {
         if self.has(tile, Figure::NoneYet) || self.has(tile, Figure::Lost) {
             State::Warning
-        } else if self.has(tile, Figure::Paused) {
+        } else if self.has(tile, Figure::Paused) || self.has(tile, Figure::NotKnown) {
             State::Unknown
         } else {
             State::Ok

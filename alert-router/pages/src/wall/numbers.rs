@@ -87,7 +87,8 @@ pub(super) const QUERIES: [Query; 14] = [
         fact: Fact::NewestBad,
         now: "count by (instance, target) \
               (backup_last_attempt_timestamp_seconds > backup_last_success_timestamp_seconds) \
-              or 0 * count by (instance, target) (backup_last_success_timestamp_seconds)",
+              or 0 * count by (instance, target) \
+              (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)",
         // So a target has its tile without a deadline, and before it has been read.
         known: Some("backup_target_info"),
     },

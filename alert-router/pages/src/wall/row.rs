@@ -166,7 +166,7 @@ impl Row {
         if let Some(age) = figures.number(tile, Figure::Age) {
             self.value = format!("{} ago", seconds(age));
         }
-        for (figure, word) in [(Figure::Lost, "LOST"), (Figure::NoneYet, "none yet")] {
+        for (figure, word) in Figure::LACKS {
             let items = figures.series(tile, figure).iter();
             self.lack(items.map(|one| name(one.label("item"))).collect(), word);
         }
@@ -182,7 +182,8 @@ impl Row {
             self.legend = format!("deadline in {}", seconds(left));
         }
         match figures.number(tile, Figure::ReadBack) {
-            Some(f64::INFINITY) => self.details.push("not read back yet".to_owned()),
+            Some(f64::INFINITY) if !figures.has(tile, Figure::Age) => {}
+            Some(f64::INFINITY) => self.details.push("made, not read back".to_owned()),
             Some(age) => self.details.push(format!("read back {} ago", seconds(age))),
             None => {}
         }

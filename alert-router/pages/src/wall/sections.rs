@@ -66,7 +66,7 @@ pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>) -> Vec<Vec<Section>> {
                     title,
                     hint: match kinds {
                         [Kind::Pool] => "used",
-                        [Kind::Backup, ..] => "last good one",
+                        [Kind::Backup, ..] => "made",
                         _ => "",
                     },
                     rows,

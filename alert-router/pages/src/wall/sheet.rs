@@ -182,7 +182,7 @@ fn backup(tile: &Tile, figures: &Figures) -> Vec<Line> {
     if let Some(every) = figures.number(tile, Figure::Every) {
         lines.push(line("due", format!("every {}", seconds(every))));
     }
-    for (figure, word) in [(Figure::Lost, "LOST"), (Figure::NoneYet, "none yet")] {
+    for (figure, word) in Figure::LACKS {
         let items = figures.series(tile, figure).iter();
         let items = items.map(|one| name(one.label("item")));
         lines.extend(items.filter(|item| !item.is_empty()).map(|item| Line {

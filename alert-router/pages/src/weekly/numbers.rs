@@ -11,7 +11,7 @@ use gjallarhorn_daemon::time::ago;
 use gjallarhorn_engine::Labels;
 
 use crate::facts::read_back::{self, Share};
-use crate::facts::without_backup::{LOST, NONE_YET};
+use crate::facts::without_backup::{LOST, NONE_YET, NOT_KNOWN};
 
 pub(super) const NO_DATA: &str = "no data";
 
@@ -23,7 +23,8 @@ const FULL_BEFORE: &str = "100 - 100 * last_over_time(zfs_pool_available_bytes[1
                            / last_over_time(zfs_pool_usable_bytes[1d] offset 7d)";
 const SCRUB_AGE: &str = "time() - zfs_pool_last_scrub_completed_timestamp_seconds";
 const SCRUB_ERRORS: &str = "zfs_pool_last_scrub_errors > 0";
-const BACKUPS: &str = "last_over_time(backup_last_success_timestamp_seconds[7d])";
+const BACKUPS: &str = "last_over_time(backup_last_success_timestamp_seconds[7d]) \
+                       or backup_not_known_timestamp_seconds";
 const OVERDUE: &str = "time() - backup_deadline_timestamp_seconds > 0 unless on (job, instance, target, item) backup_paused == 1";
 const HOTTEST: &str = r#"max_over_time(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}[7d])"#;
 /// A newer alert may still be on its way.
@@ -169,7 +170,12 @@ async fn backups(api: &Api, lacking: &BTreeMap<(String, String), &str>) -> Resul
     )
     .await?;
     let read = highest(api, "target", &age_of("backup_read_back_timestamp_seconds")).await?;
+    let not_known = highest(api, "target", NOT_KNOWN).await?;
     Ok(lines(&known, |backup| {
+        if not_known.contains_key(backup) {
+            let late = overdue.get(backup).map_or("", |_| "OVERDUE, ");
+            return Some((WITHOUT_DATA, format!("{late}not known")));
+        }
         let age = *made.get(backup)?;
         let read = match read.get(backup) {
             Some(age) if *age < NEVER => format!(", read back {}", when(*age)),

@@ -252,7 +252,10 @@ fn tile_in<'a>(page: &'a str, name: &str) -> &'a str {
 #[test]
 fn a_backup_shows_its_age_its_deadline_and_when_it_was_read_back() {
     let photos = json!({"instance": "odin:19134", "target": "photos"});
-    for (age, words) in [("7200", "read back 2 h ago"), ("+Inf", "not read back yet")] {
+    for (age, words) in [
+        ("7200", "read back 2 h ago"),
+        ("+Inf", "made, not read back"),
+    ] {
         let figures = [("ReadBack", age), ("Age", "18000"), ("Waited", "0.351")];
         let figures = figures.map(|(name, value)| (name, photos.clone(), value));
         let page = with_figures(recorded(&[]), &figures);

@@ -19,6 +19,11 @@ fn a_backup_without_a_good_one_is_not_green() {
         (vec![age.clone()], "ok", ">2 h ago<"),
         (vec![("NoneYet", photos(""), "0")], "warning", ">none yet<"),
         (vec![("Lost", photos(""), "0")], "warning", ">LOST<"),
+        (
+            vec![("NotKnown", photos(""), "1")],
+            "unknown",
+            ">not known<",
+        ),
         (vec![("Paused", photos(""), "1")], "unknown", ">paused<"),
         (
             vec![age, ("NoneYet", photos("weekly"), "0")],
