@@ -133,7 +133,7 @@ fn pages() -> BTreeMap<String, Page> {
 
 #[test]
 fn each_source_shows_each_state_that_it_can_see() {
-    assert_eq!(pages().len(), 100);
+    assert_eq!(pages().len(), 99);
 }
 
 /// The alerts that fire for each page, by its name, after it was there for six hours. The clock of

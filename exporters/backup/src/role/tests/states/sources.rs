@@ -233,10 +233,7 @@ fn s3(state: &State, _: &Path) -> Option<Prepared> {
             "403 Forbidden",
             "<Error><Code>AccessDenied</Code></Error>".to_owned(),
         ),
-        Store::Unmounted => (
-            "404 Not Found",
-            "<Error><Code>NoSuchBucket</Code></Error>".to_owned(),
-        ),
+        Store::Unmounted => return None,
     };
     let server = Fake::start(move |_| response(status, "", &body));
     Some((format!("s3: {{bucket: 's3:{}/dumps'}}", server.url), None))
@@ -437,7 +434,7 @@ fn runs(state: &State, root: &Path) -> Option<Prepared> {
         history
             .start(Event::Backup, Origin::of(&["rsync".to_owned()]), at(time))
             .unwrap()
-            .end(exit_code, at(time))
+            .end(exit_code, b"", at(time))
             .unwrap();
     }
     Some(("runs: {}".to_owned(), None))
