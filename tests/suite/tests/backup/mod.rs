@@ -8,6 +8,7 @@
 
 mod cluster;
 mod drill;
+mod eight_jobs;
 mod jobs;
 mod kopia;
 pub(crate) mod kubernetes;
