@@ -38,6 +38,7 @@ mod lost_end;
 mod mail;
 mod make_run;
 mod manual;
+mod memory;
 mod mistakes;
 mod monitoring_host;
 mod networks;

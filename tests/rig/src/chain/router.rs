@@ -76,6 +76,8 @@ pub struct Router {
     pub release: Option<PathBuf>,
     /// Its variable `TZ`, instead of that of the test.
     pub zone: Option<String>,
+    /// The most bytes that it may allocate; not with a disk of its own.
+    pub data_limit: Option<u64>,
     folder: TempDir,
     state: PathBuf,
     disk: Option<Disk>,
@@ -112,6 +114,7 @@ impl Router {
             port,
             release: None,
             zone: None,
+            data_limit: None,
             folder,
             state,
             disk,
@@ -167,9 +170,12 @@ impl Router {
             .release
             .clone()
             .map_or_else(|| program("gjallarhorn-router"), Ok)?;
-        let program = match &self.disk {
-            None => Program::new("router", path),
-            Some(disk) => disk.within(path),
+        let program = match (&self.disk, self.data_limit) {
+            (None, None) => Program::new("router", path),
+            (None, Some(bytes)) => Program::new("router", "prlimit")
+                .arg(format!("--data={bytes}"))
+                .arg(path),
+            (Some(disk), _) => disk.within(path),
         };
         let program = match &self.clock {
             None => program,
