@@ -169,7 +169,6 @@ local_images() { # HELM ARGUMENTS...
   ! grep -v ' image: localhost/' <<<"$out" || fail "an image is pulled from a registry that nobody named"
 }
 local_images
-local_images --set image.registry=ghcr.io/gjallarhorn
 
 render --set router.config.external_url=http://pi.lan,router.tokenSecret=token
 has '"http://pi.lan/runbooks/' "no dashboard links to the router's runbooks"

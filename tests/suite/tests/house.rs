@@ -133,7 +133,7 @@ fn no_symbolic_link_leads_out_of_the_repository() -> Result<()> {
     Ok(())
 }
 
-/// The project is published at neither address. These files only recognise what 0.1.0 left behind.
+/// The project is published at neither address. One file recognises what 0.1.0 has stored.
 #[test]
 fn nothing_leads_to_an_address_that_is_not_ours() -> Result<()> {
     let root = checkout();
@@ -149,11 +149,7 @@ fn nothing_leads_to_an_address_that_is_not_ours() -> Result<()> {
         files
             .map(|file| file.display().to_string())
             .collect::<Vec<_>>(),
-        [
-            "alert-router/engine/src/render/links.rs",
-            "deploy/helm/gjallarhorn/templates/_helpers.tpl",
-            "deploy/helm/test.sh"
-        ]
+        ["alert-router/engine/src/render/links.rs"]
     );
     Ok(())
 }

@@ -119,7 +119,7 @@ fn what_is_ambiguous_gets_the_corrected_line() {
             "`external_url: https://pi.lan` or `external_url: http://pi.lan:PORT`",
         ),
         ("timing: {quiet_hours: true}", "`quiet_hours: 22:00-07:00`"),
-        ("listen: [:19193]", "`listen: [':19193']`"),
+        ("listen: [:19193]", "quotes around a value that begins with"),
         (
             "routes: {routes: [{match: {node: pi-.*}}]}",
             "`match: ['node=~\"pi-.*\"']`",

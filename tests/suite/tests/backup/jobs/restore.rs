@@ -1,5 +1,5 @@
-//! The steps of `docs/restore.md` for restic, with what the job `restic` has stored. A laptop shares
-//! the repository, and a killed job has left it locked.
+//! The steps of `docs/restore.md` for restic, with what the job `restic` has stored. A laptop
+//! shares the repository, and a killed job has left it locked.
 
 use super::*;
 
