@@ -110,8 +110,11 @@ spec:
             - {name: usr-lib, mountPath: /host/usr/lib, readOnly: true}
             - {name: run-systemd, mountPath: /host/run/systemd, readOnly: true}
             - {name: run-udev, mountPath: /host/run/udev, readOnly: true}
+            # To ask systemd for failed units. The user of the pod may not start or stop one.
+            - {name: run-dbus, mountPath: /host/run/dbus, readOnly: true}
             # Without the propagation, the pod would miss a later mount, and keep a pool or disk busy after it was unmounted.
             - {name: rootfs, mountPath: /host/rootfs, readOnly: true, mountPropagation: HostToContainer}
+            - {name: smart, mountPath: /host/var/lib/gjallarhorn-smart, readOnly: true}
       volumes:
         - {name: config, configMap: {name: gjallarhorn-exporter}}
         - {name: state, hostPath: {path: /var/lib/gjallarhorn, type: DirectoryOrCreate}}
@@ -122,4 +125,6 @@ spec:
         - {name: usr-lib, hostPath: {path: /usr/lib}}
         - {name: run-systemd, hostPath: {path: /run/systemd}}
         - {name: run-udev, hostPath: {path: /run/udev}}
+        - {name: run-dbus, hostPath: {path: /run/dbus}}
         - {name: rootfs, hostPath: {path: /}}
+        - {name: smart, hostPath: {path: /var/lib/gjallarhorn-smart, type: DirectoryOrCreate}}

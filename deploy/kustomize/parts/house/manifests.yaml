@@ -4,48 +4,6 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: gjallarhorn-rules-house-certificates
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-house-disks
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-house-gitops
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
   name: gjallarhorn-rules-house-hosts
   labels:
     app.kubernetes.io/component: rules
@@ -74,20 +32,6 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: gjallarhorn-rules-house-stores
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
   name: gjallarhorn-rules-house-watchers
   labels:
     app.kubernetes.io/component: rules
@@ -100,75 +44,26 @@ spec:
     -
       name: gjallarhorn-house-watchers
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1d])>=0
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"})
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1d])and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
       - expr: |
-          label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)>86400,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="CertificateNotRenewed"}and on(exported_namespace,namespace,name)(certmanager_certificate_renewal_timestamp_seconds)
-        labels:
-          alert_group: gjallarhorn-house-certificates
-          alertname: CertificateNotRenewed
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-house-certificates"}and on()certmanager_certificate_renewal_timestamp_seconds
-        labels:
-          alert_group: gjallarhorn-house-certificates
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,device)((max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))>min_over_time(max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))[1d:2m]))*on(job,instance,alert_subject)group_left(device)topk by(job,instance,alert_subject)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))or smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}>min_over_time(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])unless on(job,instance,device)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,device,alert_subject)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}
-        labels:
-          alert_group: gjallarhorn-house-disks
-          alertname: DiskBadSectors
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-house-disks"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
-        labels:
-          alert_group: gjallarhorn-house-disks
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(group by(exported_namespace,name)(flux_resource_info{ready=~"False|Unknown",suspended!="True"}or gotk_resource_info{ready=~"False|Unknown",suspended!="true"}),"alert_id","/","exported_namespace","name")or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alertname: FluxStuck
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(name)(argocd_app_info{autosync_enabled="true",sync_status!="Synced"})==1,"alert_id","/","name")or gjallarhorn:current{alertname="ArgoAppStuck"}and on(name)(argocd_app_info{sync_status="Synced"})
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alertname: ArgoAppStuck
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"})==-1,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="SealedSecretFailed"}and on(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"}==1)
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alertname: SealedSecretFailed
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"FluxStuck"}and on()(flux_resource_info or gotk_resource_info)unless on(exported_namespace,name)(flux_resource_info{suspended!="True"}or gotk_resource_info{suspended!="true"})or gjallarhorn:current{alertname=~"ArgoAppStuck"}and on()argocd_app_info or gjallarhorn:current{alertname=~"SealedSecretFailed"}and on()sealed_secrets_controller_condition_info unless on(exported_namespace,namespace,name)sealed_secrets_controller_condition_info
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alert_state: removed
-        record: gjallarhorn:check
+          label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)")
+        record: gjallarhorn:term:ready_pods
       - expr: |
           label_join(max by(instance)(label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}==0)unless on(node)kube_node_spec_unschedulable==1,"instance","$1","node","(.+)")),"alert_id","/","instance")or gjallarhorn:current{alertname="KubeNodeDown"}and on(instance)(label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")==1)
         labels:
@@ -184,7 +79,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas>0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas>0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled>0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")or(label_replace(gjallarhorn:current{alertname="AppDown"}>=900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))>0 unless on(namespace,app)(resets((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))[10m:15s])>0 and min_over_time((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))[3m:15s])==0))
+          label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas>0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas>0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled>0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")or(label_replace(gjallarhorn:current{alertname="AppDown"}>=900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)(gjallarhorn:term:ready_pods>0)unless on(namespace,app)(resets((gjallarhorn:term:ready_pods)[10m:15s])>0 and min_over_time((gjallarhorn:term:ready_pods)[3m:15s])==0 or resets((gjallarhorn:term:ready_pods)[1h:1m])>=3 and avg_over_time((gjallarhorn:term:ready_pods>bool 0)[1h:1m])<0.5 and min_over_time((gjallarhorn:term:ready_pods)[15m:1m])==0)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: AppDown
@@ -232,26 +127,6 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5 or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5+1)and on(job)gjallarhorn:held{alertname="MinioFull"}>=1800,"alert_id","/","job")or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
-        labels:
-          alert_group: gjallarhorn-house-stores
-          alertname: MinioFull
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)>0,"alert_id","/","job")or gjallarhorn:current{alertname="MinioDriveOffline"}and on(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count)
-        labels:
-          alert_group: gjallarhorn-house-stores
-          alertname: MinioDriveOffline
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-house-stores"}and on()up unless on(job)up
-        labels:
-          alert_group: gjallarhorn-house-stores
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
           label_join(min by(job,instance)(prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful)==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ConfigRejected"}and on(job,instance)(prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful)
         labels:
           alert_group: gjallarhorn-house-watchers
@@ -266,31 +141,31 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state="fault"}[1ms])^0*time()-86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(kubernetes|watchers)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
@@ -298,116 +173,9 @@ spec:
           alert_group: gjallarhorn-house-watchers
         record: gjallarhorn:alert:evaluated
       - expr: |
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|kubernetes|stores|watchers)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(kubernetes|watchers)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
-      - alert: CertificateNotRenewed
-        annotations:
-          action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{or $labels.exported_namespace
-            $labels.namespace}} describe certificate {{$labels.name}}`.'
-          condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds)
-            > 86400
-          description: cert-manager tries again and again, and fails. Most often the DNS
-            entry or the token of the DNS provider has changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertificateNotRenewed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate
-            alert cleared'
-          runbook_url: /runbooks/CertificateNotRenewed
-          summary: |-
-            {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with
-            query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}>0)-time())/86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end}}. Run kubectl get challenges -A
-        expr: |
-          gjallarhorn:alert:value{alertname="CertificateNotRenewed"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: DiskBadSectors
-        annotations:
-          action: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what
-            is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{$labels.device}}`.'
-          condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
-            > 0
-          description: The disk cannot read these sectors. What was in them is lost, unless
-            a pool or a backup has it.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
-            disk {{$labels.device}}, new bad sectors alert cleared'
-          runbook_url: /runbooks/DiskBadSectors
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
-        expr: |
-          gjallarhorn:alert:value{alertname="DiskBadSectors"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: FluxStuck
-        annotations:
-          action: 'Read the reason in the row that is not ready: `flux get all -A`.'
-          condition: group by (exported_namespace, name) (flux_resource_info{ready=~"False|Unknown",suspended!="True"}
-            or gotk_resource_info{ready=~"False|Unknown",suspended!="true"})
-          description: The cluster keeps running as it was.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="FluxStuck",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux alert cleared'
-          runbook_url: /runbooks/FluxStuck
-          summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it,
-            changes in Git have no effect. Run flux get all -A'
-        expr: gjallarhorn:alert:value{alertname="FluxStuck"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ArgoAppStuck
-        annotations:
-          action: 'Read the reason: `argocd app get {{$labels.name}}`, or open the app in
-            Argo CD.'
-          condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"})
-            == 1
-          description: The cluster keeps running as it was.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.name}}: Argo CD alert cleared'
-          runbook_url: /runbooks/ArgoAppStuck
-          summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect.
-            Run argocd app get {{$labels.name}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="ArgoAppStuck"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SealedSecretFailed
-        annotations:
-          action: 'Encrypt it again with `kubeseal`. If all secrets fail after a new installation,
-            restore the old key instead: the runbook says how.'
-          condition: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"})
-            == -1
-          description: The app that needs this secret keeps the old value, or does not start.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SealedSecretFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: sealed
-            secret alert cleared'
-          runbook_url: /runbooks/SealedSecretFailed
-          summary: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}:
-            this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
-        expr: |
-          gjallarhorn:alert:value{alertname="SealedSecretFailed"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
       - alert: KubeNodeDown
         annotations:
           action: 'Check whether the host is up: `ping {{$labels.instance}}`. If it is,
@@ -583,49 +351,6 @@ spec:
             connections. Check the DNS server of your network'
         expr: |
           gjallarhorn:alert:value{alertname="ClusterDnsFailing"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: MinioFull
-        annotations:
-          action: 'See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups
-            with the tool that made them.'
-          condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
-            or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes)
-            < 5
-          description: Whatever is stored there cannot be written when it is full.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.job}}: full MinIO alert cleared'
-          runbook_url: /runbooks/MinioFull
-          summary: '{{$labels.job}}: MinIO is {{range query (printf "vector(100 - %f)" $value)}}{{printf
-            "%.0f" .Value}}{{end}} % full, backups fail next. Delete old ones'
-        expr: gjallarhorn:alert:value{alertname="MinioFull"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: MinioDriveOffline
-        annotations:
-          action: 'See which drive it is: `mc admin info ALIAS`. Then check whether its
-            disk is mounted.'
-          condition: max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)
-            > 0
-          description: MinIO spreads data over its drives and survives the loss of some.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioDriveOffline",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.job}}: MinIO drive alert cleared'
-          runbook_url: /runbooks/MinioDriveOffline
-          subjects: |-
-            {{range
-            query (printf `max(min_over_time(minio_cluster_drive_offline_total{job=%q}[5m])or min_over_time(minio_cluster_health_drives_offline_count{job=%q}[5m]))>0` $labels.job $labels.job)}}{{$lost:=.Value}}1{{range $i, $count:=args 2.0 3.0 4.0 5.0 6.0 7.0 8.0 9.0}}{{if ge $lost $count}} {{$count}}{{end}}{{end}}{{end}}
-          summary: '{{$labels.job}}: MinIO has lost {{$value}} {{if eq $value 1.0}}drive{{else}}drives{{end}},
-            backups may become unreadable. Run mc admin info'
-        expr: |
-          gjallarhorn:alert:value{alertname="MinioDriveOffline"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""

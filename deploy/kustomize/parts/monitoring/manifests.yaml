@@ -82,6 +82,20 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
+  name: gjallarhorn-rules-backup-upkeep
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
   name: gjallarhorn-rules-backup
   labels:
     app.kubernetes.io/component: rules
@@ -97,6 +111,20 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: gjallarhorn-rules-datasets
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-datastore
   labels:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
@@ -216,7 +244,1325 @@ metadata:
     app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
-  groups: []
+  groups:
+    -
+      name: gjallarhorn-quorum
+      rules:
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+        labels: {}
+        record: gjallarhorn:alert:open
+      - expr: |
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])and gjallarhorn:alert:open)
+        labels:
+          alert_state: open
+        record: gjallarhorn:current
+      - expr: |
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
+      - expr: |
+          label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)>86400,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="CertificateNotRenewed"}and on(exported_namespace,namespace,name)(certmanager_certificate_renewal_timestamp_seconds)
+        labels:
+          alert_group: gjallarhorn-house-certificates
+          alertname: CertificateNotRenewed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-house-certificates"}and on()certmanager_certificate_renewal_timestamp_seconds
+        labels:
+          alert_group: gjallarhorn-house-certificates
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(group by(exported_namespace,name)(flux_resource_info{ready=~"False|Unknown",suspended!="True"}or gotk_resource_info{ready=~"False|Unknown",suspended!="true"}),"alert_id","/","exported_namespace","name")or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alertname: FluxStuck
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(name)(argocd_app_info{autosync_enabled="true",sync_status!="Synced"})==1,"alert_id","/","name")or gjallarhorn:current{alertname="ArgoAppStuck"}and on(name)(argocd_app_info{sync_status="Synced"})
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alertname: ArgoAppStuck
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"})==-1,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="SealedSecretFailed"}and on(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"}==1)
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alertname: SealedSecretFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"FluxStuck"}and on()(flux_resource_info or gotk_resource_info)unless on(exported_namespace,name)(flux_resource_info{suspended!="True"}or gotk_resource_info{suspended!="true"})or gjallarhorn:current{alertname=~"ArgoAppStuck"}and on()argocd_app_info or gjallarhorn:current{alertname=~"SealedSecretFailed"}and on()sealed_secrets_controller_condition_info unless on(exported_namespace,namespace,name)sealed_secrets_controller_condition_info
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5 or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5+1)and on(job)gjallarhorn:held{alertname="MinioFull"}>=1800,"alert_id","/","job")or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
+        labels:
+          alert_group: gjallarhorn-house-stores
+          alertname: MinioFull
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)>0,"alert_id","/","job")or gjallarhorn:current{alertname="MinioDriveOffline"}and on(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count)
+        labels:
+          alert_group: gjallarhorn-house-stores
+          alertname: MinioDriveOffline
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-house-stores"}and on()up unless on(job)up
+        labels:
+          alert_group: gjallarhorn-house-stores
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m])))-scalar(sum(resets(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[15m]))or vector(0))>=4,"alert_id","/","cluster")or gjallarhorn:current{alertname="LeaderFlapping",alert_group!~".*-optional"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: LeaderFlapping
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1 or on(cluster)max by(cluster)(quorum_leaders_claimed)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="SplitView",alert_group!~".*-optional"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: SplitView
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(quorum_peer_up==0 and on(cluster,peer)max by(cluster,peer)(quorum_peer_up)==1 or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"}>=600,"alert_id","/","job","instance","cluster","peer")or gjallarhorn:current{alertname="PartialPartition",alert_group!~".*-optional"}and on(job,instance,cluster,peer)(quorum_peer_up)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: PartialPartition
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,node)(quorum_peer_table_differs)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RoleTableDiffers",alert_group!~".*-optional"}and on(cluster,node)(quorum_peer_table_differs)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: RoleTableDiffers
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: RemovedNodeRunning
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)max by(cluster)(quorum_failure_domains)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="DomainNotTolerated",alert_group!~".*-optional"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: DomainNotTolerated
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="CertMismatch",alert_group!~".*-optional"}and on(cluster)(quorum_certificate_info unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance)up unless on(instance)quorum_certificate_info))
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: CertMismatch
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(quorum_store_corrupt_files>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreCorrupt",alert_group!~".*-optional"}and on(job,instance)(quorum_store_corrupt_files)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: StoreCorrupt
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(quorum_store_gaps>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreGap",alert_group!~".*-optional"}and on(job,instance)(quorum_store_gaps)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: StoreGap
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(quorum_identity_ok==0,"alert_id","/","job","instance","check")or gjallarhorn:current{alertname="IdentityBroken",alert_group!~".*-optional"}and on(job,instance,check)(quorum_identity_ok)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: IdentityBroken
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(100*host_aio_requests/host_aio_requests_max)>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: AioExhausted
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])<90)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: DqliteCpuHigh
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-datastore"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"DomainNotTolerated"}and on(cluster)(max by(cluster)(quorum_failure_domains)==1)or gjallarhorn:current{alertname=~"RoleTableDiffers"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"PartialPartition"}and on(job,instance)quorum_peer_up
+        labels:
+          alert_group: gjallarhorn-datastore
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: KubernetesDown
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: ApiServerDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: NodeNotReady
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: KubeNodeDrained
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: UpgradeUnfinished
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: VersionSkewUnsupported
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: NodeListMismatch
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: NodeRoleLabelWrong
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable unless on(node)kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(node_conformity_ok{check="swap_off"}==0 or on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)node_conformity_ok{check=~"swap_off|swap_stays_off"}==0)and on(job,instance)gjallarhorn:held{alertname="NodeSwapOn"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"}or node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1))
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeSwapOn
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check)node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeHostnameMismatch
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeMemoryCgroupOff
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(node_conformity_ok{check="swap_stays_off"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"})
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeSwapWillReturn
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(machine_id_hash)(group by(instance,machine_id_hash)(node_conformity_info{machine_id_hash!=""}))>1,"alert_id","/","machine_id_hash")or gjallarhorn:current{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and on()node_conformity_info{machine_id_hash!=""}unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up unless on(instance)node_conformity_info{machine_id_hash!=""})
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeMachineIdDuplicate
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"NodeMachineIdDuplicate"}and on()up unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up)or gjallarhorn:current{alertname=~"NodeSwapOn|NodeHostnameMismatch|NodeMemoryCgroupOff|NodeSwapWillReturn"}and on(job,instance)node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
+        labels:
+          alert_group: gjallarhorn-node
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: last_over_time(quorum_members[1d])
+        record: gjallarhorn:term:members_today
+      - expr: |
+          count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info)))>1
+        record: gjallarhorn:term:clusters
+      - expr: |
+          quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
+        record: gjallarhorn:term:index_now
+      - expr: |
+          label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1
+        record: gjallarhorn:term:growth_of_logs
+      - expr: |
+          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: SeparateCluster
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0 or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: QuorumLost
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: EtcdAlarm
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: QuorumNoTolerance
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2 or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: HaNotEnabled
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: HaStatusLies
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_voters_online)<on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: VoterDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: GhostMember
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: CertExpiring
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: VoterLagging
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: StoreFrozen
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-quorum
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+        labels: {}
+        record: gjallarhorn:fault
+      - expr: |
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+        labels: {}
+        record: gjallarhorn:alert:observed
+      - expr: |
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])^0*time()-86400
+        labels: {}
+        record: gjallarhorn:labels
+      - expr: |
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])))
+        labels: {}
+        record: gjallarhorn:alert:lasted
+      - expr: |
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+        labels: {}
+        record: gjallarhorn:alert:value
+      - expr: |
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"},"alert_state","no_data","","")
+        labels: {}
+        record: gjallarhorn:alert:state
+      - expr: |
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}
+        labels: {}
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:evaluated
+      - expr: |
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+        labels: {}
+        record: gjallarhorn:evidence
+      - alert: CertificateNotRenewed
+        annotations:
+          action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{or $labels.exported_namespace
+            $labels.namespace}} describe certificate {{$labels.name}}`.'
+          condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds)
+            > 86400
+          description: cert-manager tries again and again, and fails. Most often the DNS
+            entry or the token of the DNS provider has changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertificateNotRenewed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate
+            alert cleared'
+          runbook_url: /runbooks/CertificateNotRenewed
+          summary: |-
+            {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with
+            query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}>0)-time())/86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end}}. Run kubectl get challenges -A
+        expr: |
+          gjallarhorn:alert:value{alertname="CertificateNotRenewed"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: FluxStuck
+        annotations:
+          action: 'Read the reason in the row that is not ready: `flux get all -A`.'
+          condition: group by (exported_namespace, name) (flux_resource_info{ready=~"False|Unknown",suspended!="True"}
+            or gotk_resource_info{ready=~"False|Unknown",suspended!="true"})
+          description: The cluster keeps running as it was.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="FluxStuck",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux alert cleared'
+          runbook_url: /runbooks/FluxStuck
+          summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it,
+            changes in Git have no effect. Run flux get all -A'
+        expr: gjallarhorn:alert:value{alertname="FluxStuck"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ArgoAppStuck
+        annotations:
+          action: 'Read the reason: `argocd app get {{$labels.name}}`, or open the app in
+            Argo CD.'
+          condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"})
+            == 1
+          description: The cluster keeps running as it was.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.name}}: Argo CD alert cleared'
+          runbook_url: /runbooks/ArgoAppStuck
+          summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect.
+            Run argocd app get {{$labels.name}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="ArgoAppStuck"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SealedSecretFailed
+        annotations:
+          action: 'Encrypt it again with `kubeseal`. If all secrets fail after a new installation,
+            restore the old key instead: the runbook says how.'
+          condition: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"})
+            == -1
+          description: The app that needs this secret keeps the old value, or does not start.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SealedSecretFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: sealed
+            secret alert cleared'
+          runbook_url: /runbooks/SealedSecretFailed
+          summary: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}:
+            this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
+        expr: |
+          gjallarhorn:alert:value{alertname="SealedSecretFailed"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: MinioFull
+        annotations:
+          action: 'See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups
+            with the tool that made them.'
+          condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
+            or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes)
+            < 5
+          description: Whatever is stored there cannot be written when it is full.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioFull",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.job}}: full MinIO alert cleared'
+          runbook_url: /runbooks/MinioFull
+          summary: '{{$labels.job}}: MinIO is {{range query (printf "vector(100 - %f)" $value)}}{{printf
+            "%.0f" .Value}}{{end}} % full, backups fail next. Delete old ones'
+        expr: gjallarhorn:alert:value{alertname="MinioFull"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: MinioDriveOffline
+        annotations:
+          action: 'See which drive it is: `mc admin info ALIAS`. Then check whether its
+            disk is mounted.'
+          condition: max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)
+            > 0
+          description: MinIO spreads data over its drives and survives the loss of some.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioDriveOffline",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.job}}: MinIO drive alert cleared'
+          runbook_url: /runbooks/MinioDriveOffline
+          subjects: |-
+            {{range
+            query (printf `max(min_over_time(minio_cluster_drive_offline_total{job=%q}[5m])or min_over_time(minio_cluster_health_drives_offline_count{job=%q}[5m]))>0` $labels.job $labels.job)}}{{$lost:=.Value}}1{{range $i, $count:=args 2.0 3.0 4.0 5.0 6.0 7.0 8.0 9.0}}{{if ge $lost $count}} {{$count}}{{end}}{{end}}{{end}}
+          summary: '{{$labels.job}}: MinIO has lost {{$value}} {{if eq $value 1.0}}drive{{else}}drives{{end}},
+            backups may become unreadable. Run mc admin info'
+        expr: |
+          gjallarhorn:alert:value{alertname="MinioDriveOffline"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: LeaderFlapping
+        annotations:
+          action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`.
+            The usual causes are swap and slow SD cards.'
+          condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m])))
+            >= 4
+          description: The cluster keeps losing its leader because it answers too late,
+            most often because of its disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: frequent elections alert cleared'
+          runbook_url: /runbooks/LeaderFlapping
+          summary: '{{$labels.cluster}}: {{$value}} leader elections in 15 min, each stops
+            all writes for seconds. Check disks and load'
+        expr: gjallarhorn:alert:value{alertname="LeaderFlapping",alert_group!~".*-optional"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SplitView
+        annotations:
+          action: Run `curl localhost:19137/explain/quorum` on every node and compare. Do
+            not restart any node.
+          condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed)
+            > 1
+          description: Exporters on different nodes see different leaders. Usually only
+            one of them can store anything; if both do, the changes of one get lost.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: several leaders alert cleared'
+          runbook_url: /runbooks/SplitView
+          summary: '{{$labels.cluster}}: {{$value}} nodes are seen as leader, the cluster
+            may be split. Check the network'
+        expr: |
+          gjallarhorn:alert:value{alertname="SplitView",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=30
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: PartialPartition
+        annotations:
+          action: 'On {{stripPort $labels.instance}}: `nc -vz {{$labels.node}} {{if query
+            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}2379{{else}}19001{{end}}`
+            and `ip route get {{$labels.node}}`.'
+          condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up)
+            == 1
+          description: The connection between two members is blocked. The cluster may stop
+            when the leader changes.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{stripPort $labels.instance}} to {{$labels.node}},
+            connection alert cleared'
+          runbook_url: /runbooks/PartialPartition
+          summary: '{{$labels.cluster}}: {{stripPort $labels.instance}} cannot reach {{$labels.node}},
+            other nodes can. Check firewall and route'
+        expr: |
+          gjallarhorn:alert:value{alertname="PartialPartition",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RoleTableDiffers
+        annotations:
+          action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}read etcd''s log{{else}}`sudo journalctl -u snap.microk8s.daemon-k8s-dqlite
+            -n 100`{{end}}.'
+          condition: max by (cluster, node) (quorum_peer_table_differs) == 1
+          description: A voter or standby should have the leader's member list within seconds.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, member list alert cleared'
+          runbook_url: /runbooks/RoleTableDiffers
+          summary: '{{$labels.cluster}}: {{$labels.node}} has a different member list than
+            the leader, it may be behind. Check its log'
+        expr: |
+          gjallarhorn:alert:value{alertname="RoleTableDiffers",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RemovedNodeRunning
+        annotations:
+          action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}stop etcd{{else}}let it leave the cluster as the runbook says{{end}}.'
+          condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node)
+            max by (cluster, node) (quorum_peer_up) == 1
+          description: The node is running, but the leader does not list it as a member.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, removed node alert cleared'
+          runbook_url: /runbooks/RemovedNodeRunning
+          summary: '{{$labels.cluster}}: {{$labels.node}} was removed but is still running,
+            its pods are not managed. Let it leave'
+        expr: |
+          gjallarhorn:alert:value{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DomainNotTolerated
+        annotations:
+          action: 'See which node is in which domain: `curl localhost:19137/explain/quorum`.
+            Three domains with one voter each survive the loss of one.'
+          condition: max by (cluster) (quorum_domain_loss_tolerable) == 0 and on (cluster)
+            max by (cluster) (quorum_failure_domains) > 1
+          description: Even with all nodes up, the cluster loses its quorum when the domain
+            with the most voters fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: failure domain alert cleared'
+          runbook_url: /runbooks/DomainNotTolerated
+          summary: '{{$labels.cluster}}: losing one failure domain stops the cluster, it
+            has too many voters. Spread them'
+        expr: |
+          gjallarhorn:alert:value{alertname="DomainNotTolerated",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: CertMismatch
+        annotations:
+          action: 'Compare them: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}`sha256sum` of etcd''s authority{{else}}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{end}}
+            on each node.'
+          condition: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info
+            unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+            unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))
+            > 1
+          description: All nodes of a cluster need the same {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}authority{{else}}certificate and key{{end}}.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: different certificates alert cleared'
+          runbook_url: /runbooks/CertMismatch
+          summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates
+            and reject each other. Copy one to all'
+        expr: |
+          gjallarhorn:alert:value{alertname="CertMismatch",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: StoreCorrupt
+        annotations:
+          action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i
+            mmc` for an SD card. Then delete the `corrupt-*` files.'
+          condition: quorum_store_corrupt_files > 0
+          description: dqlite renamed the damaged file and copied its content from another
+            node. The disk may do it again.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: corrupt datastore files alert cleared'
+          runbook_url: /runbooks/StoreCorrupt
+          summary: '{{stripPort $labels.instance}}: dqlite found {{$value}} corrupt {{if
+            eq $value 1.0}}file{{else}}files{{end}} and repaired the datastore. Check the
+            disk'
+        expr: |
+          gjallarhorn:alert:value{alertname="StoreCorrupt",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: StoreGap
+        annotations:
+          action: Do not restart this node now. When the other voters are up, let it leave
+            the cluster and join again (runbook).
+          condition: quorum_store_gaps > 0
+          description: Log entries are missing on the disk of this node.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: datastore log gap alert cleared'
+          runbook_url: /runbooks/StoreGap
+          summary: '{{stripPort $labels.instance}}: datastore log has a gap, dqlite may
+            not start again. Do not restart this node'
+        expr: |
+          gjallarhorn:alert:value{alertname="StoreGap",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: IdentityBroken
+        annotations:
+          action: Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend`
+            with `ip addr`. Give the node its old address back.
+          condition: quorum_identity_ok == 0
+          description: The cluster files on this node do not match its address or its membership.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: node identity alert cleared'
+          runbook_url: /runbooks/IdentityBroken
+          summary: |-
+            {{stripPort $labels.instance}}: {{if
+            eq $labels.check "address_local"}}its cluster address is not on this host, it may not start again. Restore the address{{else if eq $labels.check "address_resolvable"}}its cluster name has no IP address, other nodes cannot reach it. Check DNS{{else if eq $labels.check "in_table"}}not in the leader's member list. Run curl localhost:19137/explain/quorum{{else}}member list is out of date. Run curl localhost:19137/explain/quorum{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="IdentityBroken",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: AioExhausted
+        annotations:
+          action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it,
+            put the setting into `/etc/sysctl.d/60-aio.conf`.'
+          condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
+          description: Programs on this host have reserved almost all asynchronous I/O requests
+            that the kernel allows.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: async I/O limit alert cleared'
+          runbook_url: /runbooks/AioExhausted
+          summary: '{{stripPort $labels.instance}}: {{$value}} % of async I/O requests are
+            in use, dqlite may not start. Raise fs.aio-max-nr'
+        expr: |
+          gjallarhorn:alert:value{alertname="AioExhausted",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DqliteCpuHigh
+        annotations:
+          action: 'On {{stripPort $labels.instance}}: `iostat -x 5 3` and `free -m`. Then
+            check the cluster: `curl localhost:19137/explain/quorum`.'
+          condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))
+            >= 90
+          description: The datastore is permanently busy. Its voters answer late, which
+            leads to leader elections.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: dqlite CPU alert cleared'
+          runbook_url: /runbooks/DqliteCpuHigh
+          summary: '{{stripPort $labels.instance}}: dqlite uses {{$value}} % of a CPU core,
+            the Kubernetes API is slow. Check disk and swap'
+        expr: |
+          gjallarhorn:alert:value{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: KubernetesDown
+        annotations:
+          action: |-
+            {{if
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: renew the certificates as the runbook says{{else}}On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not let a node leave, and do not remove or reset one.
+          condition: max(quorum_api_server_ready) == 0
+          description: No API server is ready. Running pods keep running, but nothing can
+            be started, moved or changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: Kubernetes down alert cleared'
+          runbook_url: /runbooks/KubernetesDown
+          summary: |-
+            {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: Kubernetes is down{{if
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: ApiServerDown
+        annotations:
+          action: |-
+            On {{$labels.node}}: {{if
+            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}renew the certificates as the runbook says{{else}}`sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{end}}.
+          condition: max by (node) (quorum_api_server_ready) == 0
+          description: The API server on this node is not ready, although the host is up.
+            Another node still has one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
+          runbook_url: /runbooks/ApiServerDown
+          summary: |-
+            {{$labels.cluster}}: Kubernetes {{if
+            query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else}}{{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeNotReady
+        annotations:
+          action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On
+            {{$labels.node}}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
+            -n 50`.'
+          condition: quorum_kubernetes_node_ready == 0
+          description: Kubernetes starts its pods on other nodes, except those with a volume
+            on this one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, Node not ready alert cleared'
+          runbook_url: /runbooks/NodeNotReady
+          summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
+            not run. Check kubelite and containerd there'
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted>=720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: KubeNodeDrained
+        annotations:
+          action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
+          condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
+          description: These pods cannot start on another node.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.instance}}: drained node alert cleared'
+          runbook_url: /runbooks/KubeNodeDrained
+          summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
+            Run kubectl uncordon {{$labels.instance}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted>=720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: UpgradeUnfinished
+        annotations:
+          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
+            Before each node: `curl --fail-with-body --retry 180 --retry-delay 5 --retry-all-errors
+            -G localhost:19137/v1/safe-to-stop -d node=NODE`.'
+          condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
+          description: The nodes have had different minor versions of Kubernetes for a day.
+            What a manifest may contain depends on the node that is asked.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
+          runbook_url: /runbooks/UpgradeUnfinished
+          summary: |-
+            {{$labels.cluster}}: upgrade is unfinished{{with
+            query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
+        expr: |
+          gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted>=86400
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: VersionSkewUnsupported
+        annotations:
+          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
+            Upgrade by one minor version at a time.'
+          condition: min by (cluster) (quorum_kubernetes_version_supported) == 0
+          description: API servers may differ by one minor version. A worker may be up to
+            three older than they are, and never newer.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: version skew alert cleared'
+          runbook_url: /runbooks/VersionSkewUnsupported
+          summary: |-
+            {{$labels.cluster}}: Kubernetes does not support {{with
+            query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node"}}1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
+        expr: |
+          gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeListMismatch
+        annotations:
+          action: |-
+            {{if
+            query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node)}}Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
+          condition: quorum_kubernetes_node_mismatch == 1
+          description: '`kubectl get nodes` and the members of the datastore differ, so
+            the cluster has fewer nodes than one of them shows.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeListMismatch",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: '{{$labels.node}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
+          runbook_url: /runbooks/NodeListMismatch
+          summary: |-
+            {{$why:=""}}{{range
+            query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end}}{{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeRoleLabelWrong
+        annotations:
+          action: |-
+            {{with
+            query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label"}}Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
+          condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
+          description: A label does not change what a node does. Whoever trusts it misjudges
+            HA, or restarts a voter as if it were a worker.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeRoleLabelWrong",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: '{{$labels.node}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, role label alert cleared'
+          runbook_url: /runbooks/NodeRoleLabelWrong
+          summary: |-
+            {{$labels.cluster}}: {{$labels.node}} {{if
+            query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node)}}is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeSwapOn
+        annotations:
+          action: 'See what turns it on at each boot: `curl localhost:19134/explain/node`.
+            The runbook has the commands that turn it off for good.'
+          condition: node_conformity_ok{check="swap_off"} == 0
+          description: 'Kubernetes does not account for swapped memory: instead of one pod
+            being killed, the whole node gets slow. MicroK8s does not refuse to run with
+            swap.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: swap alert cleared'
+          runbook_url: /runbooks/NodeSwapOn
+          summary: |-
+            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: {{if
+            $value}}swap is off only until the next boot. Remove what turns it on{{else}}swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}}){{end}}
+        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeHostnameMismatch
+        annotations:
+          action: 'See the names: `curl localhost:19134/explain/node`. Give the host the
+            name of its node, not a new one. The runbook has the steps.'
+          condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
+            == 0
+          description: Kubernetes knows a node by its name. With two names it registers
+            twice, or loses its volumes and certificates.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: hostname alert cleared'
+          runbook_url: /runbooks/NodeHostnameMismatch
+          summary: |-
+            {{stripPort $labels.instance}}:{{with
+            query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end}}{{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeHostnameMismatch"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeMemoryCgroupOff
+        annotations:
+          action: Add `cgroup_enable=memory cgroup_memory=1` to the kernel's command line,
+            as the runbook says. Then reboot one node at a time, when `curl --fail-with-body
+            -G localhost:19137/v1/safe-to-stop -d node=NODE` says yes.
+          condition: node_conformity_ok{check="cgroup_memory"} == 0
+          description: Without it the kubelet may not start, and one pod can use all the
+            memory of the node.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMemoryCgroupOff",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory cgroup alert cleared'
+          runbook_url: /runbooks/NodeMemoryCgroupOff
+          summary: '{{stripPort $labels.instance}}: memory cgroup is off, Kubernetes cannot
+            limit memory. Add cgroup_enable=memory'
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeSwapWillReturn
+        annotations:
+          action: 'See what turns it on: `curl localhost:19134/explain/node`. Then disable
+            that, as the runbook says.'
+          condition: node_conformity_ok{check="swap_stays_off"} == 0
+          description: Swap is off now, but something on this host turns it on at boot.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: swap after reboot alert cleared'
+          runbook_url: /runbooks/NodeSwapWillReturn
+          summary: |-
+            {{$by:=query (printf `node_conformity_swap_at_boot{instance=%q}==1` $labels.instance)|sortByLabel "by"}}{{stripPort $labels.instance}}: swap will be on again after a reboot{{with
+            $by}} (turned on by {{reReplaceAll "_" "-" (first .).Labels.by}}){{end}}. Disable it first
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: NodeMachineIdDuplicate
+        annotations:
+          action: Give all but one a new machine-id, one host at a time. The runbook has
+            the steps.
+          condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""}))
+            > 1
+          description: An SD card was copied together with its machine-id. DHCP, journald
+            and some cluster software take such hosts for one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: 'machine-id: {{$labels.machine_id_hash}}, duplicate alert cleared'
+          runbook_url: /runbooks/NodeMachineIdDuplicate
+          summary: |-
+            {{$twins:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance"}}{{range
+            $i, $twin:=$twins}}{{if $i}}+{{end}}{{stripPort $twin.Labels.instance}}{{end}}: {{$value}} hosts have the same machine-id. Give each its own
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SeparateCluster
+        annotations:
+          action: |-
+            {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+          condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
+            > 1
+          description: Exporters report different clusters under one name. Most often a
+            new node has not joined yet, or an old one has left.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}}, {{end}}separate
+            cluster alert cleared'
+          runbook_url: /runbooks/SeparateCluster
+          summary: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster
+            of its own. Let it join, or give its cluster another name{{else}}{{$value}}
+            clusters have this name, one hides the faults of another. Give each its own{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="SeparateCluster"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: QuorumLost
+        annotations:
+          action: |-
+            {{with
+            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}let a node leave, and do not remove or reset one.{{end}}
+          condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
+          description: Too few voters agree, or none of them is leader. Running pods keep
+            running, but nothing can be started, moved or changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: lost quorum alert cleared'
+          runbook_url: /runbooks/QuorumLost
+          summary: |-
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
+            lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
+        expr: gjallarhorn:alert:value{alertname="QuorumLost"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: EtcdAlarm
+        annotations:
+          action: '{{if eq $labels.alarm "NOSPACE"}}Compact and defragment the database{{else}}Stop
+            and replace the member{{end}}, then disarm the alarm. The runbook has the steps.'
+          condition: max by (cluster, alarm) (quorum_alarm) == 1
+          description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running,
+            but nothing can be started, moved or changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
+          runbook_url: /runbooks/EtcdAlarm
+          summary: |-
+            {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: etcd accepts no writes, {{if
+            eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
+        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: QuorumNoTolerance
+        annotations:
+          action: |-
+            {{with
+            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}: start its etcd, or read its log{{else}}. Run there: `microk8s start`{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
+          condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
+            max by (cluster) (quorum_voters) >= 3
+          description: 'Just enough voters are left for a quorum.{{if not (query (printf
+            `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} `microk8s
+            status` still says "high-availability: yes".{{end}}'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
+          over: '{{$labels.cluster}}: lost HA alert cleared'
+          runbook_url: /runbooks/QuorumNoTolerance
+          subjects: |-
+            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
+            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
+          summary: |-
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if
+            $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="QuorumNoTolerance"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: HaNotEnabled
+        annotations:
+          action: |-
+            Find the reason: `curl localhost:19137/explain/quorum`. {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{end}}
+          condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
+          description: The cluster's datastore has fewer than three voters, so the cluster
+            stops when one of them fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaNotEnabled",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: HA off alert cleared'
+          runbook_url: /runbooks/HaNotEnabled
+          summary: |-
+            {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason"}}{{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if
+            and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="HaNotEnabled"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HaStatusLies
+        annotations:
+          action: Trust `curl localhost:19137/explain/quorum`, not `microk8s status`. Start
+            the node that is down.
+          condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by
+            (cluster) (quorum_ha) == 0
+          description: '`microk8s status` says "high-availability: yes" as long as three
+            members have the voter role, even if they are down.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
+          over: '{{$labels.cluster}}: wrong HA status alert cleared'
+          runbook_url: /runbooks/HaStatusLies
+          summary: |-
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: status says HA, but{{with
+            $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{humanizeTimestamp .Value | reReplaceAll `^.* (\d+:\d+):.*` "$1"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="HaStatusLies"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: VoterDown
+        annotations:
+          action: 'Switch that node on. If it is on, {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}start etcd there{{else}}run there: `microk8s start`{{end}}.
+            Do not restart any other node until it is back.'
+          condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster)
+            (quorum_voters)
+          description: A voter of the cluster's datastore is not responding.{{if not (query
+            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}
+            If there is a standby, it takes over within half a minute.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
+          over: '{{$labels.cluster}}: voter down alert cleared'
+          runbook_url: /runbooks/VoterDown
+          subjects: |-
+            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
+            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
+          summary: |-
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: voter{{with
+            $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
+        expr: gjallarhorn:alert:value{alertname="VoterDown"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: GhostMember
+        annotations:
+          action: |-
+            On {{$labels.node}}: {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address}}.{{end}}{{end}}
+          condition: max by (node) (quorum_peer_up) == 0
+          description: A member without a vote is not responding. It cannot take the place
+            of a voter that fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: member {{$labels.node}}, not responding alert cleared'
+          runbook_url: /runbooks/GhostMember
+          summary: |-
+            {{$labels.cluster}}: member {{$labels.node}} {{with
+            query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node)}}is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="GhostMember"}and gjallarhorn:alert:lasted>=720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: CertExpiring
+        annotations:
+          action: |-
+            {{with
+            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}renew it as the runbook says, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. The usual command of MicroK8s is not enough for this file.{{end}}
+          condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
+            - time()) / 86400) < 30
+          description: |-
+            {{if
+            eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.{{else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
+          runbook_url: /runbooks/CertExpiring
+          summary: |-
+            {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)}}{{$labels.cluster}}: {{$labels.file}}{{with
+            $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
+        expr: |
+          gjallarhorn:alert:value{alertname="CertExpiring"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: VoterLagging
+        annotations:
+          action: |-
+            On {{stripPort $labels.instance}}: {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else}}`df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
+          condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) -
+            quorum_raft_last_index > 1024
+          description: This voter answers on the network but does not store anything. It
+            is no help when another voter fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterLagging",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: voter {{stripPort $labels.instance}}, disk alert cleared'
+          runbook_url: /runbooks/VoterLagging
+          summary: |-
+            {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if
+            lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end}}, it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="VoterLagging"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: StoreFrozen
+        annotations:
+          action: |-
+            {{with
+            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+          condition: max(delta(quorum_raft_last_index[1m])) == 0
+          description: |-
+            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
+            and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: frozen datastore alert cleared'
+          runbook_url: /runbooks/StoreFrozen
+          summary: |-
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
+        expr: gjallarhorn:alert:value{alertname="StoreFrozen"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
 ---
 # Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
@@ -248,22 +1594,56 @@ spec:
     -
       name: gjallarhorn-watching
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
+      - expr: |
+          label_join((max by(job,instance,device)((max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))>min_over_time(max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))[1d:2m]))*on(job,instance,alert_subject)group_left(device)topk by(job,instance,alert_subject)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))or smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}>min_over_time(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])unless on(job,instance,device)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,device,alert_subject)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}
+        labels:
+          alert_group: gjallarhorn-house-disks
+          alertname: DiskBadSectors
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group="gjallarhorn-house-disks"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
+        labels:
+          alert_group: gjallarhorn-house-disks
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0 unless on(job,instance,id,name)(ipmi_sensor_state{name=~"(?i).*redund.*"}and on(job,instance,type)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0 unless on(job,instance,id,name)ipmi_sensor_state{name=~"(?i).*redund.*"}))or on(job,instance,id,name)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0)and on(job,instance,id,name)gjallarhorn:held{alertname="ServerPartFailed"}>=300,"alert_id","/","job","instance","id","name")or gjallarhorn:current{alertname="ServerPartFailed"}and on(job,instance,id,name)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","","")))
+        labels:
+          alert_group: gjallarhorn-house-ipmi
+          alertname: ServerPartFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(ipmi_up{collector="ipmi"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="BmcUnreadable"}and on(job,instance)(max by(job,instance)(ipmi_up{collector="ipmi"}))
+        labels:
+          alert_group: gjallarhorn-house-ipmi
+          alertname: BmcUnreadable
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"ServerPartFailed"}and on(job,instance)max by(job,instance)(ipmi_up{collector="ipmi"})==1 unless on(job,instance,id,name)(ipmi_sensor_state or ipmi_fan_speed_state)
+        labels:
+          alert_group: gjallarhorn-house-ipmi
+          alert_state: removed
+        record: gjallarhorn:check
       - expr: |
           topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
         record: gjallarhorn:term:house_machines
@@ -274,11 +1654,18 @@ spec:
           min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]offset 15s))and on(job,instance)((node_vmstat_oom_kill>0)!=last_over_time(node_vmstat_oom_kill[15m]offset 15s)or(host_oom_kills_total>0)!=last_over_time(host_oom_kills_total[15m]offset 15s)))[15m:15s])
         record: gjallarhorn:term:memory_at_kills
       - expr: |
-          label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
+          label_join(max by(job,instance)(resets(host_boot_age_seconds[6h])and on(instance)rpi_reset_cause{cause="under_voltage"}==1 or resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostRebootLoop
           severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(host_boot_age_seconds<600 unless on(instance)rpi_reset_cause{cause="under_voltage"}==1,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebooted"}and on(job,instance)(host_boot_age_seconds)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostRebooted
+          severity: info
         record: gjallarhorn:check
       - expr: |
           label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes))<5,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
@@ -302,35 +1689,35 @@ spec:
           severity: info
         record: gjallarhorn:check
       - expr: |
-          label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))>0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
+          label_join(sum by(job,instance)(max by(job,instance,controller)(node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total))>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="EccUncorrected"}and on(job,instance)(node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: EccUncorrected
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))>10,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
+          label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d])or increase(host_memory_corrected_errors_total[1d]))))>10,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m or host_memory_corrected_errors_total and on(job,instance)host_memory_corrected_errors_total offset 15m)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: EccCorrected
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5)or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"}>=600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+          label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5 or host_chip_temperature_celsius>=((host_chip_temperature_limit_celsius>40)<130 or 0*host_chip_temperature_celsius+102)-5)or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5-3 or host_chip_temperature_celsius>=((host_chip_temperature_limit_celsius>40)<130 or 0*host_chip_temperature_celsius+102)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"}>=600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*(node_hwmon_temp_celsius or host_chip_temperature_celsius))^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius or host_chip_temperature_celsius)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostTooHot
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds>=16),"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1 or node_timex_maxerror_seconds<16)
+          label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds>=16 or host_clock_synchronised==0),"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1 or node_timex_maxerror_seconds<16 or host_clock_synchronised)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostClockNotSynced
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(job,instance,name)(node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"})==1 or on(job,instance,name)(node_systemd_unit_state{state="activating"}==1)and on(job,instance,name)gjallarhorn:held{alertname="HostUnitFailed"}>=600,"alert_id","/","job","instance","name")or gjallarhorn:current{alertname="HostUnitFailed"}and on(job,instance)node_systemd_unit_state{state="failed"}unless on(job,instance,name)node_systemd_unit_state{state="activating"}==1
+          label_join(max by(job,instance,name)(node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}==1 or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}or 2*(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m])>0)^0)or on(job,instance,name)(max by(job,instance,name)(gjallarhorn:last{alertname="HostUnitFailed"}and on(job,instance,name)(node_systemd_unit_state{state="activating"}==1 or host_unit_state{state="activating"}or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m])>0)))and on(job,instance,name)gjallarhorn:held{alertname="HostUnitFailed"}>=600,"alert_id","/","job","instance","name")or gjallarhorn:current{alertname="HostUnitFailed"}and on(job,instance)(node_systemd_unit_state{state="failed"}or host_units_failed)unless on(job,instance,name)(node_systemd_unit_state{state="activating"}==1 or host_unit_state{state="activating"}or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m])>0)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostUnitFailed
@@ -344,7 +1731,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)node_hwmon_temp_celsius unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)node_hwmon_temp_celsius or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
+          gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)(node_hwmon_temp_celsius or host_chip_temperature_celsius)unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius or host_chip_temperature_celsius)or gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
         labels:
           alert_group: gjallarhorn-house-hosts
           alert_state: removed
@@ -465,6 +1852,13 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
+          label_join(max by(ups)(3*(house_ups_status{status="OFF"}or network_ups_tools_ups_status{flag="OFF"}or nut_ups_status{status="OFF"})or 2*(house_ups_status{status="BYPASS"}or network_ups_tools_ups_status{flag="BYPASS"}or nut_ups_status{status="BYPASS"})or house_ups_status{status="OVER"}or network_ups_tools_ups_status{flag="OVER"}or nut_ups_status{status="OVER"})>0,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsNotProtecting"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsNotProtecting
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
           label_join(house_ups_up==0,"alert_id","/","job","instance","ups")or gjallarhorn:current{alertname="UpsSilent"}and on(job,instance,ups)(house_ups_up)
         labels:
           alert_group: gjallarhorn-house
@@ -479,7 +1873,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0 unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
+          label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0 unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))unless on()(resets((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[10m:15s])>0 and min_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[3m:15s])==0 or resets((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[1h:1m])>=3 and avg_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"})>bool 0)[1h:1m])<0.5 and min_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[15m:1m])==0)
         labels:
           alert_group: gjallarhorn-house
           alertname: InternetDown
@@ -493,10 +1887,17 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites unless(gjallarhorn:term:websites==1 and resets((gjallarhorn:term:websites)[10m:15s])>0 and min_over_time((gjallarhorn:term:websites)[3m:15s])==0))
+          label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)unless on(target)(resets((gjallarhorn:term:websites)[10m:15s])>0 and min_over_time((gjallarhorn:term:websites)[3m:15s])==0 or resets((gjallarhorn:term:websites)[1h:1m])>=3 and avg_over_time((gjallarhorn:term:websites>bool 0)[1h:1m])<0.5 and min_over_time((gjallarhorn:term:websites)[15m:1m])==0)
         labels:
           alert_group: gjallarhorn-house
           alertname: WebsiteDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(target)(house_probe_success{layer="tcp"})==0,"alert_id","/","target")or gjallarhorn:current{alertname="PortDown"}and on(target)(max by(target)(house_probe_success{layer="tcp"}))unless on(target)(resets((max by(target)(house_probe_success{layer="tcp"}))[10m:15s])>0 and min_over_time((max by(target)(house_probe_success{layer="tcp"}))[3m:15s])==0 or resets((max by(target)(house_probe_success{layer="tcp"}))[1h:1m])>=3 and avg_over_time((max by(target)(house_probe_success{layer="tcp"})>bool 0)[1h:1m])<0.5 and min_over_time((max by(target)(house_probe_success{layer="tcp"}))[15m:1m])==0)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: PortDown
           severity: warning
         record: gjallarhorn:check
       - expr: |
@@ -507,98 +1908,9 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success or gjallarhorn_build_info and on()present_over_time(house_probe_success[1h]))unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")
+          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success or gjallarhorn_build_info and on()present_over_time(house_probe_success[1h]))unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)(gjallarhorn:term:websites or house_website_login_only)or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld|UpsNotProtecting"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!~"web|tcp"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"PortDown"}and on()gjallarhorn_build_info unless on(target)max by(target)(house_probe_success{layer="tcp"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")or gjallarhorn:current{alertname=~"WebsiteDown"}and on(target)house_website_login_only
         labels:
           alert_group: gjallarhorn-house
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: KubernetesDown
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: ApiServerDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: NodeNotReady
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: KubeNodeDrained
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: UpgradeUnfinished
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: VersionSkewUnsupported
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: NodeListMismatch
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: NodeRoleLabelWrong
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable unless on(node)kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(node_conformity_ok{check="swap_off"}==0 or on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)node_conformity_ok{check=~"swap_off|swap_stays_off"}==0)and on(job,instance)gjallarhorn:held{alertname="NodeSwapOn"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"}or node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1))
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeSwapOn
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check)node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeHostnameMismatch
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeMemoryCgroupOff
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-node"}and on(job,instance)node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
-        labels:
-          alert_group: gjallarhorn-node
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
@@ -609,7 +1921,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join((2*label_replace(max without(cause)(rpi_reset_cause{cause="under_voltage"}==1),"condition","under_voltage","","")or rpi_throttle_occurred_since_boot{condition="under_voltage"}==1)unless rpi_throttle_events_total{condition="under_voltage"}>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_reset_cause{cause="under_voltage"}and on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2 or rpi_throttle_occurred_since_boot{condition="under_voltage"}unless on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2)
+          label_join((2*label_replace(max without(cause)(rpi_reset_cause{cause="under_voltage"}==1),"condition","under_voltage","","")unless on(instance)host_boot_age_seconds>1200 or rpi_throttle_occurred_since_boot{condition="under_voltage"}==1 unless on(job,instance)rpi_reset_cause{cause="under_voltage"}==1)unless rpi_throttle_events_total{condition="under_voltage"}>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_reset_cause{cause="under_voltage"}and on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2 or rpi_throttle_occurred_since_boot{condition="under_voltage"}unless on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiUnderVoltageSinceBoot
@@ -630,7 +1942,28 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
+          label_join(rpi_fan_stalled==1,"alert_id","/","job","instance","fan")or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}and on(job,instance,fan)(rpi_fan_stalled)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiFanStalled
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1 or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}<23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiFanGone",alert_group!~".*-optional"}and on(job,instance)(rpi_fan_expected==1)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiFanGone
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(rpi_rtc_battery_volts>0.5 and rpi_rtc_battery_volts<2.4,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiRtcCellLow",alert_group!~".*-optional"}and on(job,instance)(rpi_rtc_battery_volts>0.5)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiRtcCellLow
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"PiFanGone"}and on(job,instance)(rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiFanStalled"}and on(job,instance)(rpi_fan_stalled or rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts<=0.5)or gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
         labels:
           alert_group: gjallarhorn-pi
           alert_state: removed
@@ -655,111 +1988,85 @@ spec:
           alert_group: gjallarhorn-prometheus
           alert_state: removed
         record: gjallarhorn:check
-      - expr: last_over_time(quorum_members[1d])
-        record: gjallarhorn:term:members_today
       - expr: |
-          count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info)))>1
-        record: gjallarhorn:term:clusters
+          smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))or on(job,instance,serial)smart_disk_info
+        record: gjallarhorn:term:placed_disks
       - expr: |
-          quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
-        record: gjallarhorn:term:index_now
+          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
+        record: gjallarhorn:term:told_by_zfs
       - expr: |
-          label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1
-        record: gjallarhorn:term:growth_of_logs
-      - expr: |
-          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
+          label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: SeparateCluster
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskFailing
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0 or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+          label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=900,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: QuorumLost
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: EtcdAlarm
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: QuorumNoTolerance
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2 or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: HaNotEnabled
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskGone
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: HaStatusLies
+          alert_group: gjallarhorn-smart
+          alertname: SmartErrorsGrowing
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(cluster)(quorum_voters_online)<on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
+          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: VoterDown
+          alert_group: gjallarhorn-smart
+          alertname: SmartErrorsOld
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartCableErrors
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
+          label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: GhostMember
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskWorn
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
+          label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3 or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: CertExpiring
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskHot
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
+          label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: VoterLagging
+          alert_group: gjallarhorn-smart
+          alertname: SmartReadingOld
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
+          gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)(smart_disks_gone==0 or count by(job,instance)(smart_disk_gone_timestamp_seconds))unless on(job,instance,serial)smart_disk_gone_timestamp_seconds or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
         labels:
-          alert_group: gjallarhorn-quorum
-          alertname: StoreFrozen
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-quorum
+          alert_group: gjallarhorn-smart
           alert_state: removed
         record: gjallarhorn:check
       - expr: topk by(job,instance)(1,count_over_time(host_name_info[1d]))
         record: gjallarhorn:term:usual_name
       - expr: |
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})unless on(job,instance)(resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s])>0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s])==0 or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m])>=3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"}>bool 0)[1h:1m])<0.5 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m])==0)
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")or absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)(label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")unless on(instance)resets(up{job=~".*gjallarhorn-exporter.*"}[1h])>=3)or absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))unless on(job,instance)(resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s])>0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s])==0 or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m])>=3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"}>bool 0)[1h:1m])<0.5 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m])==0)
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
@@ -897,31 +2204,31 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
@@ -929,15 +2236,81 @@ spec:
           alert_group: gjallarhorn-watching
         record: gjallarhorn:alert:evaluated
       - expr: |
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-hosts|hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
+      - alert: DiskBadSectors
+        annotations:
+          action: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what
+            is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{$labels.device}}`.'
+          condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
+            > 0
+          description: The disk cannot read these sectors. What was in them is lost, unless
+            a pool or a backup has it.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
+            disk {{$labels.device}}, new bad sectors alert cleared'
+          runbook_url: /runbooks/DiskBadSectors
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
+        expr: |
+          gjallarhorn:alert:value{alertname="DiskBadSectors"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ServerPartFailed
+        annotations:
+          action: 'Look at the server''s lights and cables. Its own log says what happened:
+            `sudo ipmi-sel --tail 20`.'
+          condition: ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0
+            or ipmi_fan_speed_state > 0
+          description: The server may have no spare for this part now, so the next fault
+            can stop it or lose data.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ServerPartFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{toLower $labels.type}}, sensor {{$labels.id}}
+            alert cleared'
+          runbook_url: /runbooks/ServerPartFailed
+          summary: '{{stripPort $labels.instance}}: {{toLower $labels.type}} has a fault,
+            says sensor {{$labels.id}} ({{$labels.name}}). Look for an amber light'
+        expr: |
+          gjallarhorn:alert:value{alertname="ServerPartFailed"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BmcUnreadable
+        annotations:
+          action: 'Read why: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
+            logs -l app.kubernetes.io/name=prometheus --tail 200-ipmi-exporter -n 20`.'
+          condition: max by (job, instance) (ipmi_up{collector="ipmi"}) == 0
+          description: ipmi_exporter runs, but has had no readings from the server's management
+            controller for 15 min.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BmcUnreadable",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: unreadable BMC alert cleared'
+          runbook_url: /runbooks/BmcUnreadable
+          summary: '{{stripPort $labels.instance}}: BMC cannot be read, a failed power supply
+            or fan would not ring'
+        expr: |
+          gjallarhorn:alert:value{alertname="BmcUnreadable"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: HostRebootLoop
         annotations:
           action: 'Check the power supply and the cable first. Then read how the last run
             ended: `sudo journalctl -b -1 -n 50`.'
-          condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds
-            or host_boot_age_seconds)[1h:1m])) >= 3
+          condition: resets(host_boot_age_seconds[1h]) >= 3
           description: A weak power supply, a watchdog or a kernel panic restarts this host.
             Each time it can damage its disk.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})`
@@ -945,13 +2318,33 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: repeated reboots alert cleared'
           runbook_url: /runbooks/HostRebootLoop
-          summary: '{{stripPort $labels.instance}}: rebooted {{$value}} times within an
-            hour. Check its power supply, then its log'
+          summary: |-
+            {{stripPort $labels.instance}}: rebooted {{$value}} times {{if
+            query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"}==1` $labels.instance)}}in six hours, last by a voltage drop. Check its power supply{{else}}within an hour. Check its power supply, then its log{{end}}
         expr: gjallarhorn:alert:value{alertname="HostRebootLoop"}
         labels:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: HostRebooted
+        annotations:
+          action: 'Read how the last run ended: `sudo journalctl -b -1 -n 50`.'
+          condition: host_boot_age_seconds < 600 unless on (instance) rpi_reset_cause{cause="under_voltage"}
+            == 1
+          description: An update, a crash or a power cut has restarted this host.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebooted",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: reboot alert cleared'
+          runbook_url: /runbooks/HostRebooted
+          summary: '{{stripPort $labels.instance}}: has rebooted. If nobody did that, read
+            its log'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostRebooted"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
       - alert: HostMemoryLow
         annotations:
           action: 'See what uses it: `top -o %MEM`. Restart it, or give it a limit.'
@@ -1022,8 +2415,8 @@ spec:
         annotations:
           action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`.
             Then shut the host down, as the runbook says.'
-          condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h])))
-            > 0
+          condition: sum by (job, instance) (max by (job, instance, controller) (node_edac_uncorrectable_errors_total
+            or host_memory_uncorrected_errors_total)) > 0
           description: ECC memory found an error that it could not correct. What was read
             from there is wrong, and may already be on a disk.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})`
@@ -1042,8 +2435,7 @@ spec:
         annotations:
           action: 'See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion,
             take it out and put it back. If the errors return, replace it.'
-          condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d]))))
-            > 10
+          condition: increase(host_memory_corrected_errors_total[1d]) > 10
           description: ECC memory corrected these errors, so no data is wrong yet.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -1061,20 +2453,19 @@ spec:
         annotations:
           action: 'Check that all fans turn and that dust does not block the air. Then see
             what keeps the host busy: `top`.'
-          condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance,
-            chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius
-            > 40) < 130) - 5)
+          condition: host_chip_temperature_celsius >= host_chip_temperature_limit_celsius
+            - 5
           description: At its limit the device slows down or switches itself off.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} temperature alert cleared
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} temperature alert cleared
           runbook_url: /runbooks/HostTooHot
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
         expr: gjallarhorn:alert:value{alertname="HostTooHot"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
@@ -1085,7 +2476,7 @@ spec:
           action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl
             set-ntp true`.'
           condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds
-            >= 16)
+            >= 16 or host_clock_synchronised == 0)
           description: No time server has set this clock for hours. A clock that is minutes
             off breaks TLS, logins with codes, and the cluster.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})`
@@ -1105,16 +2496,18 @@ spec:
         annotations:
           action: 'Read why: `sudo journalctl -u ''{{$labels.name}}'' -n 50`. Then start
             it: `sudo systemctl start ''{{$labels.name}}''`.'
-          condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"})
-            == 1
-          description: systemd has given up on this unit. It does not start again by itself.
+          condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h])
+            >= 3
+          description: '{{if eq $value 2.0}}It ends soon after each start, and systemd starts
+            it again.{{else}}systemd has given up on this unit. It does not start again
+            by itself.{{end}}'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
           runbook_url: /runbooks/HostUnitFailed
-          summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not
-            run. See systemctl status {{$labels.name}}'
+          summary: '{{stripPort $labels.instance}}: {{$labels.name}} {{if eq $value 2.0}}keeps
+            restarting{{else}}failed and does not run{{end}}. See systemctl status {{$labels.name}}'
         expr: |
           gjallarhorn:alert:value{alertname="HostUnitFailed"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -1386,6 +2779,27 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: UpsNotProtecting
+        annotations:
+          action: Read the display of the UPS, and check its load. Shut a server down before
+            you unplug it.
+          condition: house_ups_status{status=~"OFF|BYPASS|OVER"} == 1
+          description: In this state the battery does not supply its devices in a power
+            cut.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsNotProtecting",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.ups "UPS"}}: UPS protection alert cleared'
+          runbook_url: /runbooks/UpsNotProtecting
+          summary: |-
+            {{or $labels.ups "UPS"}}: UPS is {{if
+            eq $value 3.0}}switched off and protects nothing. Switch it on{{else if eq $value 2.0}}on bypass and protects nothing. Read its display{{else}}overloaded, a power cut would stop everything. Take a device off it{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="UpsNotProtecting"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: UpsSilent
         annotations:
           action: 'See the reason: `curl localhost:19134/explain/house` on {{stripPort $labels.instance}}.
@@ -1464,8 +2878,8 @@ spec:
           severity: warning
       - alert: WebsiteDown
         annotations:
-          action: 'See how it fails: `curl -vk https://{{$labels.target}}`. An error 502
-            or 503 comes from the ingress: its pod does not run.'
+          action: 'See how it fails: `curl -vkL ''https://{{$labels.target}}''`. An error
+            502 or 503 comes from the ingress: its pod does not run.'
           condition: house_probe_success{layer="web"} == 0
           description: It does not answer, or answers with an error.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})`
@@ -1473,10 +2887,29 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: website alert cleared'
           runbook_url: /runbooks/WebsiteDown
-          summary: '{{$labels.target}}: website does not work, internet and DNS do. Check
-            its pod and the ingress'
+          summary: '{{$labels.target}}: website {{with query (printf `max(house_website_status{target=%q})>=400`
+            $labels.target)}}answers with the error {{(first .).Value}}{{else}}does not
+            work, internet and DNS do{{end}}. Check its pod and the ingress'
         expr: |
           gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PortDown
+        annotations:
+          action: 'See how it fails, on the host that watches it: `curl localhost:19134/explain/house`.'
+          condition: max by (target) (house_probe_success{layer="tcp"}) == 0
+          description: The device is off or cut off, or its service has stopped.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PortDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: '{{stripPort $labels.target}}'
+          over: '{{$labels.target}}: port alert cleared'
+          runbook_url: /runbooks/PortDown
+          summary: '{{$labels.target}}: port takes no connections. Check the device and
+            its service'
+        expr: gjallarhorn:alert:value{alertname="PortDown"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1497,242 +2930,6 @@ spec:
             le $value 0.0}} has expired, browsers refuse the website{{else if lt $value 2.0}} ends in less than 2 days, then browsers refuse it{{else}} ends in {{printf "%.0f" $value}} days, then browsers refuse it{{end}}. Renew it
         expr: |
           gjallarhorn:alert:value{alertname="WebsiteCertExpiring"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: KubernetesDown
-        annotations:
-          action: |-
-            {{if
-            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: renew the certificates as the runbook says{{else}}On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not let a node leave, and do not remove or reset one.
-          condition: max(quorum_api_server_ready) == 0
-          description: No API server is ready. Running pods keep running, but nothing can
-            be started, moved or changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: Kubernetes down alert cleared'
-          runbook_url: /runbooks/KubernetesDown
-          summary: |-
-            {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: Kubernetes is down{{if
-            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: ApiServerDown
-        annotations:
-          action: |-
-            On {{$labels.node}}: {{if
-            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}renew the certificates as the runbook says{{else}}`sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{end}}.
-          condition: max by (node) (quorum_api_server_ready) == 0
-          description: The API server on this node is not ready, although the host is up.
-            Another node still has one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
-          runbook_url: /runbooks/ApiServerDown
-          summary: |-
-            {{$labels.cluster}}: Kubernetes {{if
-            query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else}}{{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeNotReady
-        annotations:
-          action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On
-            {{$labels.node}}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
-            -n 50`.'
-          condition: quorum_kubernetes_node_ready == 0
-          description: Kubernetes starts its pods on other nodes, except those with a volume
-            on this one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, Node not ready alert cleared'
-          runbook_url: /runbooks/NodeNotReady
-          summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
-            not run. Check kubelite and containerd there'
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted>=720
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: KubeNodeDrained
-        annotations:
-          action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
-          condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
-          description: These pods cannot start on another node.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.instance}}: drained node alert cleared'
-          runbook_url: /runbooks/KubeNodeDrained
-          summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
-            Run kubectl uncordon {{$labels.instance}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted>=720
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: UpgradeUnfinished
-        annotations:
-          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
-            Before each node: `curl --fail-with-body --retry 180 --retry-delay 5 --retry-all-errors
-            -G localhost:19137/v1/safe-to-stop -d node=NODE`.'
-          condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
-          description: The nodes have had different minor versions of Kubernetes for a day.
-            What a manifest may contain depends on the node that is asked.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
-          runbook_url: /runbooks/UpgradeUnfinished
-          summary: |-
-            {{$labels.cluster}}: upgrade is unfinished{{with
-            query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
-        expr: |
-          gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted>=86400
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: VersionSkewUnsupported
-        annotations:
-          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
-            Upgrade by one minor version at a time.'
-          condition: min by (cluster) (quorum_kubernetes_version_supported) == 0
-          description: API servers may differ by one minor version. A worker may be up to
-            three older than they are, and never newer.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: version skew alert cleared'
-          runbook_url: /runbooks/VersionSkewUnsupported
-          summary: |-
-            {{$labels.cluster}}: Kubernetes does not support {{with
-            query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node"}}1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
-        expr: |
-          gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeListMismatch
-        annotations:
-          action: |-
-            {{if
-            query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node)}}Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
-          condition: quorum_kubernetes_node_mismatch == 1
-          description: '`kubectl get nodes` and the members of the datastore differ, so
-            the cluster has fewer nodes than one of them shows.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeListMismatch",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: '{{$labels.node}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
-          runbook_url: /runbooks/NodeListMismatch
-          summary: |-
-            {{$why:=""}}{{range
-            query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end}}{{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeRoleLabelWrong
-        annotations:
-          action: |-
-            {{with
-            query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label"}}Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
-          condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
-          description: A label does not change what a node does. Whoever trusts it misjudges
-            HA, or restarts a voter as if it were a worker.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeRoleLabelWrong",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: '{{$labels.node}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, role label alert cleared'
-          runbook_url: /runbooks/NodeRoleLabelWrong
-          summary: |-
-            {{$labels.cluster}}: {{$labels.node}} {{if
-            query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node)}}is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeSwapOn
-        annotations:
-          action: 'See what turns it on at each boot: `curl localhost:19134/explain/node`.
-            The runbook has the commands that turn it off for good.'
-          condition: node_conformity_ok{check="swap_off"} == 0
-          description: 'Kubernetes does not account for swapped memory: instead of one pod
-            being killed, the whole node gets slow. MicroK8s does not refuse to run with
-            swap.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: swap alert cleared'
-          runbook_url: /runbooks/NodeSwapOn
-          summary: |-
-            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: {{if
-            $value}}swap is off only until the next boot. Remove what turns it on{{else}}swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}}){{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeHostnameMismatch
-        annotations:
-          action: 'See the names: `curl localhost:19134/explain/node`. Give the host the
-            name of its node, not a new one. The runbook has the steps.'
-          condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
-            == 0
-          description: Kubernetes knows a node by its name. With two names it registers
-            twice, or loses its volumes and certificates.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: hostname alert cleared'
-          runbook_url: /runbooks/NodeHostnameMismatch
-          summary: |-
-            {{stripPort $labels.instance}}:{{with
-            query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end}}{{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeHostnameMismatch"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeMemoryCgroupOff
-        annotations:
-          action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line
-            in `/boot/firmware/cmdline.txt`. Then reboot one node at a time, when `curl
-            --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE` says yes.
-          condition: node_conformity_ok{check="cgroup_memory"} == 0
-          description: Without it the kubelet may not start, and one pod can use all the
-            memory of the node.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMemoryCgroupOff",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: memory cgroup alert cleared'
-          runbook_url: /runbooks/NodeMemoryCgroupOff
-          summary: '{{stripPort $labels.instance}}: memory cgroup is off, Kubernetes cannot
-            limit memory. Add cgroup_enable=memory'
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1822,6 +3019,66 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: PiFanStalled
+        annotations:
+          action: Look at the fan. If it does not spin, check its plug and whether something
+            blocks it.
+          condition: rpi_fan_stalled == 1
+          description: The fan is switched on but does not turn, so the CPU may overheat.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: fan {{$labels.fan}}, not spinning alert
+            cleared'
+          runbook_url: /runbooks/PiFanStalled
+          summary: '{{stripPort $labels.instance}}: fan {{$labels.fan}} is not spinning.
+            Check its plug'
+        expr: |
+          gjallarhorn:alert:value{alertname="PiFanStalled",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiFanGone
+        annotations:
+          action: 'Push the plug in until it clicks, then reboot as the runbook says: the
+            fan is only detected at boot.'
+          condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+          description: This board had a fan within the last day and has now booted without
+            it.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: missing fan alert cleared'
+          runbook_url: /runbooks/PiFanGone
+          summary: '{{stripPort $labels.instance}}: fan was not detected at boot, nothing
+            cools this board. Check its plug, then reboot'
+        expr: |
+          gjallarhorn:alert:value{alertname="PiFanGone",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiRtcCellLow
+        annotations:
+          action: Replace the battery (ML-2020 if it gets charged). Never charge a battery
+            that is not rechargeable.
+          condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
+          description: The battery that keeps the clock running while the board is off is
+            almost empty.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: clock battery alert cleared'
+          runbook_url: /runbooks/PiRtcCellLow
+          summary: '{{stripPort $labels.instance}}: clock battery at {{printf "%.1f" $value}}
+            V, the time is lost without power. Replace it'
+        expr: |
+          gjallarhorn:alert:value{alertname="PiRtcCellLow",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
       - alert: PrometheusNotStoring
         annotations:
           action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. Correct
@@ -1880,268 +3137,195 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
-      - alert: SeparateCluster
+      - alert: SmartDiskFailing
+        annotations:
+          action: |-
+            Check that there is a good backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+          condition: smart_disk_failing == 1
+          description: |-
+            Disks that report this often stop within days or weeks.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its report: `sudo smartctl -iHA {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, failing disk alert cleared
+          runbook_url: /runbooks/SmartDiskFailing
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}{{with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
+        expr: gjallarhorn:alert:value{alertname="SmartDiskFailing"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartDiskGone
+        annotations:
+          action: 'Reconnect or replace it; a controller''s volume stays degraded until
+            it shows a rebuild. If you removed it on purpose, list {{$labels.serial}} under
+            `smart: ignore:` in the exporter''s configuration.'
+          condition: smart_disk_gone_timestamp_seconds
+          description: A RAID volume hides that a disk has died, until the next one does.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), check its rebuild,
+            missing disk alert cleared'
+          runbook_url: /runbooks/SmartDiskGone
+          summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it
+            may be dead. Check its RAID or LVM volume'
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartErrorsGrowing
         annotations:
           action: |-
             {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
-          condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
-            > 1
-          description: Exporters report different clusters under one name. Most often a
-            new node has not joined yet, or an old one has left.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}}, {{end}}separate
-            cluster alert cleared'
-          runbook_url: /runbooks/SeparateCluster
-          summary: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster
-            of its own. Let it join, or give its cluster another name{{else}}{{$value}}
-            clusters have this name, one hides the faults of another. Give each its own{{end}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="SeparateCluster"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: QuorumLost
-        annotations:
-          action: |-
-            {{with
-            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}let a node leave, and do not remove or reset one.{{end}}
-          condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
-          description: Too few voters agree, or none of them is leader. Running pods keep
-            running, but nothing can be started, moved or changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: lost quorum alert cleared'
-          runbook_url: /runbooks/QuorumLost
-          summary: |-
-            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
-            lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumLost"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: EtcdAlarm
-        annotations:
-          action: '{{if eq $labels.alarm "NOSPACE"}}Compact and defragment the database{{else}}Stop
-            and replace the member{{end}}, then disarm the alarm. The runbook has the steps.'
-          condition: max by (cluster, alarm) (quorum_alarm) == 1
-          description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running,
-            but nothing can be started, moved or changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
-          runbook_url: /runbooks/EtcdAlarm
-          summary: |-
-            {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: etcd accepts no writes, {{if
-            eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
-        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: QuorumNoTolerance
-        annotations:
-          action: |-
-            {{with
-            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}: start its etcd, or read its log{{else}}. Run there: `microk8s start`{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
-          condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
-            max by (cluster) (quorum_voters) >= 3
-          description: 'Just enough voters are left for a quorum.{{if not (query (printf
-            `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} `microk8s
-            status` still says "high-availability: yes".{{end}}'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{range
-            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
-          over: '{{$labels.cluster}}: lost HA alert cleared'
-          runbook_url: /runbooks/QuorumNoTolerance
-          subjects: |-
-            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
-            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
-          summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if
-            $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="QuorumNoTolerance"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: HaNotEnabled
-        annotations:
-          action: |-
-            Find the reason: `curl localhost:19137/explain/quorum`. {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{end}}
-          condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
-          description: The cluster's datastore has fewer than three voters, so the cluster
-            stops when one of them fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaNotEnabled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: HA off alert cleared'
-          runbook_url: /runbooks/HaNotEnabled
-          summary: |-
-            {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason"}}{{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if
-            and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="HaNotEnabled"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HaStatusLies
-        annotations:
-          action: Trust `curl localhost:19137/explain/quorum`, not `microk8s status`. Start
-            the node that is down.
-          condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by
-            (cluster) (quorum_ha) == 0
-          description: '`microk8s status` says "high-availability: yes" as long as three
-            members have the voter role, even if they are down.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{range
-            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
-          over: '{{$labels.cluster}}: wrong HA status alert cleared'
-          runbook_url: /runbooks/HaStatusLies
-          summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: status says HA, but{{with
-            $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{humanizeTimestamp .Value | reReplaceAll `^.* (\d+:\d+):.*` "$1"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="HaStatusLies"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: VoterDown
-        annotations:
-          action: 'Switch that node on. If it is on, {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}start etcd there{{else}}run there: `microk8s start`{{end}}.
-            Do not restart any other node until it is back.'
-          condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster)
-            (quorum_voters)
-          description: A voter of the cluster's datastore is not responding.{{if not (query
-            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}
-            If there is a standby, it takes over within half a minute.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{range
-            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
-          over: '{{$labels.cluster}}: voter down alert cleared'
-          runbook_url: /runbooks/VoterDown
-          subjects: |-
-            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
-            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
-          summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: voter{{with
-            $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
-        expr: gjallarhorn:alert:value{alertname="VoterDown"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: GhostMember
-        annotations:
-          action: |-
-            On {{$labels.node}}: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address}}.{{end}}{{end}}
-          condition: max by (node) (quorum_peer_up) == 0
-          description: A member without a vote is not responding. It cannot take the place
-            of a voter that fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: member {{$labels.node}}, not responding alert cleared'
-          runbook_url: /runbooks/GhostMember
-          summary: |-
-            {{$labels.cluster}}: member {{$labels.node}} {{with
-            query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node)}}is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="GhostMember"}and gjallarhorn:alert:lasted>=720
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: CertExpiring
-        annotations:
-          action: |-
-            {{with
-            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}renew it as the runbook says, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. The usual command of MicroK8s is not enough for this file.{{end}}
-          condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
-            - time()) / 86400) < 30
+            query (printf `smart_disk_info{instance=%q,serial=%q,medium="nvme",device=~"sd.*"}` $labels.instance $labels.serial)}}Check the backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). If the count grows,{{else}}Check the backup, then test the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows,{{end}} {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+          condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
+            > 0
           description: |-
-            {{if
-            eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.{{else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})`
+            The disk cannot read some sectors, or has counted new errors within three days{{range
+            $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
-          runbook_url: /runbooks/CertExpiring
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared
+          runbook_url: /runbooks/SmartErrorsGrowing
           summary: |-
-            {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)}}{{$labels.cluster}}: {{$labels.file}}{{with
-            $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
-        expr: |
-          gjallarhorn:alert:value{alertname="CertExpiring"}and gjallarhorn:alert:lasted>=3600
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
+        expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
         labels:
           alert_group: ""
           alert_id: ""
           severity: warning
-      - alert: VoterLagging
+      - alert: SmartErrorsOld
         annotations:
-          action: |-
-            On {{stripPort $labels.instance}}: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else}}`df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
-          condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) -
-            quorum_raft_last_index > 1024
-          description: This voter answers on the network but does not store anything. It
-            is no help when another voter fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterLagging",alert_id=%q})`
+          action: 'See its counts, and test it as the runbook says: `curl localhost:19134/explain/smart`.'
+          condition: smart_disk_errors{kind!~"cable|pending"} >= 50
+          description: A disk with so many errors fails more often than others. New errors
+            get a warning.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsOld",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: voter {{stripPort $labels.instance}}, disk alert cleared'
-          runbook_url: /runbooks/VoterLagging
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old errors alert cleared
+          runbook_url: /runbooks/SmartErrorsOld
           summary: |-
-            {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if
-            lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end}}, it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it
         expr: |
-          gjallarhorn:alert:value{alertname="VoterLagging"}and gjallarhorn:alert:lasted>=600
+          gjallarhorn:alert:value{alertname="SmartErrorsOld"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
-          severity: warning
-      - alert: StoreFrozen
+          severity: info
+      - alert: SmartCableErrors
         annotations:
-          action: |-
-            {{with
-            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
-          condition: max(delta(quorum_raft_last_index[1m])) == 0
+          action: Switch the host off, then reseat or replace the data cable of this disk,
+            or move the disk to another bay.
+          condition: smart_disk_errors_new{kind="cable"} >= 2
           description: |-
-            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
-            and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})`
+            Data was damaged between the disk and its controller. A new disk would not help.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: frozen datastore alert cleared'
-          runbook_url: /runbooks/StoreFrozen
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, cable alert cleared
+          runbook_url: /runbooks/SmartCableErrors
           summary: |-
-            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="StoreFrozen"}and gjallarhorn:alert:lasted>=60
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new CRC {{if eq $value 1.0}}error{{else}}errors{{end}}. Check its cable
+        expr: gjallarhorn:alert:value{alertname="SmartCableErrors"}
         labels:
           alert_group: ""
           alert_id: ""
-          severity: critical
+          severity: warning
+      - alert: SmartDiskWorn
+        annotations:
+          action: |-
+            Plan to replace the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+          condition: 100 * smart_disk_wear_ratio >= 90
+          description: |-
+            This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, wear alert cleared
+          runbook_url: /runbooks/SmartDiskWorn
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is {{$value}} % worn. Plan a new disk
+        expr: gjallarhorn:alert:value{alertname="SmartDiskWorn"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartDiskHot
+        annotations:
+          action: Check that the fans turn and that air reaches the disk. An NVMe disk may
+            need a heat sink.
+          condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius
+            > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}
+          description: |-
+            For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, heat alert cleared
+          runbook_url: /runbooks/SmartDiskHot
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartDiskHot"}and gjallarhorn:alert:lasted>=1500
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartReadingOld
+        annotations:
+          action: 'See the reason: `curl localhost:19134/explain/smart`. If the disk only
+            sleeps, list it under `smart: wake:` in the configuration.'
+          condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds
+            > 8 * 86400
+          description: |-
+            The health of this disk is unknown, and its other SMART alerts cannot fire.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old SMART data alert cleared
+          runbook_url: /runbooks/SmartReadingOld
+          summary: |-
+            {{stripPort $labels.instance}}: no SMART data of disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run curl localhost:19134/explain/smart
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartReadingOld"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: ExporterDown
         annotations:
           action: |-
@@ -2309,7 +3493,7 @@ spec:
         annotations:
           action: |-
             {{if
-            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}With the package, run `sudo gjallarhorn-exporter setup`. Otherwise, on that host: `echo 'KERNEL=="vcio", GROUP="video", MODE="0660"' | sudo tee /etc/udev/rules.d/99-vcio.rules && sudo udevadm control --reload && sudo udevadm trigger --name-match=vcio`.{{else}}See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}`.{{end}}
+            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `curl localhost:19134/explain/pi`.{{else}}See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}`.{{end}}
           condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or
             gjallarhorn_source_up == 0
           description: The exporter cannot read {{$labels.source}}. Old metrics are dropped,
@@ -2322,7 +3506,7 @@ spec:
           runbook_url: /runbooks/SourceStale
           summary: |-
             {{stripPort $labels.instance}}: {{if
-            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}the exporter may not open /dev/vcio, throttling is not monitored. Add a udev rule{{else}}no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end}}. Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}{{end}}
+            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}the exporter may not ask the firmware, throttling is not monitored. Add a udev rule{{else}}no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end}}. Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -2594,22 +3778,71 @@ spec:
     -
       name: gjallarhorn-zfs
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])>=0
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
+      - expr: |
+          label_join(time()-backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds<time(),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupTakesTooLong",alert_group!~".*-optional"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)unless on(job,instance,target,item)(backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds))
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+          alertname: BackupTakesTooLong
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(backup_in_future_timestamp_seconds-time()>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupInFuture",alert_group!~".*-optional"}and on(job,instance,target,item)(backup_in_future_timestamp_seconds or backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items))
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+          alertname: BackupInFuture
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(backup_stale_locks>0,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupStaleLock",alert_group!~".*-optional"}and on(job,instance,target)(backup_stale_locks)
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+          alertname: BackupStaleLock
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(backup_free_bytes<on(job,instance,target)group_left()0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d))or on(job,instance,target)(backup_free_bytes<on(job,instance,target)group_left()0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target)0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow",alert_group!~".*-optional"}>=21600,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupSpaceLow",alert_group!~".*-optional"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target)0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+          alertname: BackupSpaceLow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor((time()-backup_verified_timestamp_seconds)/86400)>=35,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+          alertname: BackupVerifyOverdue
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(kind,location)(group by(instance,kind,location)(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))>1,"alert_id","/","kind","location")or gjallarhorn:current{alertname="BackupWatchedTwice",alert_group!~".*-optional"}and on(kind,location)backup_target_info unless on(kind,location)(last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])and on(job,instance)up unless on(job,instance)gjallarhorn_build_info)
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+          alertname: BackupWatchedTwice
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"BackupWatchedTwice"}and on()gjallarhorn_build_info unless on(kind,location)backup_target_info unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance,target,item)backup_last_success_timestamp_seconds unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+          alert_state: removed
+        record: gjallarhorn:check
       - expr: (backup_left_out_targets>0 or backup_left_out_items{what!="details"})
         record: gjallarhorn:term:left_out
       - expr: |
@@ -2859,74 +4092,6 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))or on(job,instance,serial)smart_disk_info
-        record: gjallarhorn:term:placed_disks
-      - expr: |
-          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
-        record: gjallarhorn:term:told_by_zfs
-      - expr: |
-          label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskFailing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=900,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskGone
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartErrorsGrowing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartErrorsOld
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartCableErrors
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskWorn
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3 or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskHot
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartReadingOld
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)(smart_disks_gone==0 or count by(job,instance)(smart_disk_gone_timestamp_seconds))unless on(job,instance,serial)smart_disk_gone_timestamp_seconds or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
-        labels:
-          alert_group: gjallarhorn-smart
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
           label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>=3 and on(pool,vdev)zfs_vdev_slowdown_ratio offset 10m>=3 or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"}>=3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio<3 unless on(alert_subject)vector(1))or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)<3
         labels:
           alert_group: gjallarhorn-zfs-io
@@ -3071,31 +4236,31 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()-86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
@@ -3103,9 +4268,135 @@ spec:
           alert_group: gjallarhorn-zfs
         record: gjallarhorn:alert:evaluated
       - expr: |
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
+      - alert: BackupTakesTooLong
+        annotations:
+          action: 'Look whether it still reads or writes: `systemctl status UNIT`, `sudo
+            iotop -o`. If it does not, stop it and start it again.'
+          condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds
+            < time()
+          description: The next backup cannot start, or runs beside this one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+            "$1…" .}}, {{end}}long backup run alert cleared'
+          runbook_url: /runbooks/BackupTakesTooLong
+          summary: |-
+            {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if
+            lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end}}{{$labels.target}}: backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} running for {{template "span" $value}}{{range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)}}, usually {{template "span" .Value}}{{end}}. Is it stuck?
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupTakesTooLong",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupInFuture
+        annotations:
+          action: Compare `date` on the host that makes the backup and on {{stripPort $labels.instance}}.
+            Correct the clock, then delete the backup with the wrong time, as the runbook
+            says.
+          condition: backup_in_future_timestamp_seconds - time() > 0
+          description: It does not count before its time has come, so the backup may be
+            reported as overdue.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+            "$1…" .}}, {{end}}backup in the future alert cleared'
+          runbook_url: /runbooks/BackupInFuture
+          summary: |-
+            {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if
+            lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is dated {{template "span" $value}} ahead. Check the clocks
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupInFuture",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupStaleLock
+        annotations:
+          action: |-
+            {{if
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Start the replication again. If it refuses to resume, the runbook has the steps.{{else}}Check that no job still runs, then remove the stale locks. The runbook has the command.{{end}}
+          condition: backup_stale_locks > 0
+          description: A run was interrupted and did not clean up.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: stale lock alert cleared'
+          runbook_url: /runbooks/BackupStaleLock
+          summary: |-
+            {{$labels.target}}: {{if
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}{{$value}} interrupted zfs receive, the next replication may fail. Resume or abort it{{else}}{{$value}} stale {{if eq $value 1.0}}lock stops{{else}}locks stop{{end}} the next backup or its clean-up. Unlock the repository{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupStaleLock",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupSpaceLow
+        annotations:
+          action: See what uses the space, then add a disk, or delete old backups as the
+            runbook says.
+          condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 *
+            max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset
+            7d))
+          description: The backups stop when the disk is full.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: low backup space alert cleared'
+          runbook_url: /runbooks/BackupSpaceLow
+          summary: '{{$labels.target}}: {{humanize1024 $value}}B left for backups, full
+            within a week at this rate. Make room'
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupSpaceLow",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=21600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupVerifyOverdue
+        annotations:
+          action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target
+            {{$labels.target}} --event verify -- COMMAND`. Then see why its timer did not.'
+          condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
+          description: Damaged backups look good until somebody reads them.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: overdue verification alert cleared'
+          runbook_url: /runbooks/BackupVerifyOverdue
+          summary: '{{$labels.target}}: backups were last verified {{$value}} days ago.
+            Verify them again'
+        expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupWatchedTwice
+        annotations:
+          action: Ask Prometheus for `backup_target_info{kind="{{$labels.kind}}"}` to see
+            which they are. Remove the target from `/etc/gjallarhorn/exporter.yaml` on all
+            but one.
+          condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))
+            > 1
+          description: Each of these exporters watches the backups of the whole cluster.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.kind}}: watched twice alert cleared'
+          runbook_url: /runbooks/BackupWatchedTwice
+          summary: '{{$labels.kind}}: {{$value}} exporters report the same backups, so each
+            alert is sent {{$value}} times. Keep one'
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupWatchedTwice",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
       - alert: BackupOverdue
         annotations:
           action: |-
@@ -3505,7 +4796,8 @@ spec:
           severity: warning
       - alert: BackupMissing
         annotations:
-          action: Add it to a backup. If it needs none, the runbook says how to mark it.
+          action: If a backup that is not watched here has it, name it in `elsewhere`, as
+            the runbook says. Otherwise add it to a backup.
           condition: backup_data_state{state="none"} == 1
           description: This data is lost if its disk or pool fails. Snapshots on the same
             pool are no backup, and Velero skips hostPath volumes, the default storage of
@@ -3517,8 +4809,8 @@ spec:
             "$1…$2" $labels.data}}, backup alert cleared'
           runbook_url: /runbooks/BackupMissing
           summary: |-
-            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} has no backup, {{if
-            eq $labels.reason "host-path"}}Velero skips hostPath volumes{{else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+            {{stripPort $labels.instance}}: {{if
+            and (eq $labels.type "dataset") (match "^(not-included|same-pool)$" $labels.reason)}}no backup is known here for {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}}{{else}}{{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes{{else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="BackupMissing"}and gjallarhorn:alert:lasted>=900
         labels:
@@ -3723,194 +5015,6 @@ spec:
             le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool)}}{{.Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}} grows most{{else}}Free space or add disks{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskFailing
-        annotations:
-          action: |-
-            Check that there is a good backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
-          condition: smart_disk_failing == 1
-          description: |-
-            Disks that report this often stop within days or weeks.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its report: `sudo smartctl -iHA {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, failing disk alert cleared
-          runbook_url: /runbooks/SmartDiskFailing
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}{{with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
-        expr: gjallarhorn:alert:value{alertname="SmartDiskFailing"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskGone
-        annotations:
-          action: 'Reconnect or replace it. If you removed it on purpose, list {{$labels.serial}}
-            under `smart: ignore:` in the exporter''s configuration.'
-          condition: smart_disk_gone_timestamp_seconds
-          description: A RAID volume hides that a disk has died, until the next one does.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), missing disk alert
-            cleared'
-          runbook_url: /runbooks/SmartDiskGone
-          summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it
-            may be dead. Check its RAID or LVM volume'
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartErrorsGrowing
-        annotations:
-          action: |-
-            {{if
-            query (printf `smart_disk_info{instance=%q,serial=%q,medium="nvme",device=~"sd.*"}` $labels.instance $labels.serial)}}Check the backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). If the count grows,{{else}}Check the backup, then test the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows,{{end}} {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
-          condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
-            > 0
-          description: |-
-            The disk cannot read some sectors, or has counted new errors within three days{{range
-            $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared
-          runbook_url: /runbooks/SmartErrorsGrowing
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
-        expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartErrorsOld
-        annotations:
-          action: 'See its counts, and test it as the runbook says: `curl localhost:19134/explain/smart`.'
-          condition: smart_disk_errors{kind!~"cable|pending"} >= 50
-          description: A disk with so many errors fails more often than others. New errors
-            get a warning.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsOld",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old errors alert cleared
-          runbook_url: /runbooks/SmartErrorsOld
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartErrorsOld"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: SmartCableErrors
-        annotations:
-          action: Switch the host off, then reseat or replace the data cable of this disk,
-            or move the disk to another bay.
-          condition: smart_disk_errors_new{kind="cable"} >= 2
-          description: |-
-            Data was damaged between the disk and its controller. A new disk would not help.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, cable alert cleared
-          runbook_url: /runbooks/SmartCableErrors
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new CRC {{if eq $value 1.0}}error{{else}}errors{{end}}. Check its cable
-        expr: gjallarhorn:alert:value{alertname="SmartCableErrors"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskWorn
-        annotations:
-          action: |-
-            Plan to replace the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
-          condition: 100 * smart_disk_wear_ratio >= 90
-          description: |-
-            This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, wear alert cleared
-          runbook_url: /runbooks/SmartDiskWorn
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is {{$value}} % worn. Plan a new disk
-        expr: gjallarhorn:alert:value{alertname="SmartDiskWorn"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskHot
-        annotations:
-          action: Check that the fans turn and that air reaches the disk. An NVMe disk may
-            need a heat sink.
-          condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius
-            > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}
-          description: |-
-            For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, heat alert cleared
-          runbook_url: /runbooks/SmartDiskHot
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartDiskHot"}and gjallarhorn:alert:lasted>=1500
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartReadingOld
-        annotations:
-          action: 'See the reason: `curl localhost:19134/explain/smart`. If the disk only
-            sleeps, list it under `smart: wake:` in the configuration.'
-          condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds
-            > 8 * 86400
-          description: |-
-            The health of this disk is unknown, and its other SMART alerts cannot fire.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old SMART data alert cleared
-          runbook_url: /runbooks/SmartReadingOld
-          summary: |-
-            {{stripPort $labels.instance}}: no SMART data of disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run curl localhost:19134/explain/smart
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartReadingOld"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -4329,3 +5433,73 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: critical
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-house-certificates
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-house-disks
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-house-gitops
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-house-ipmi
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-house-stores
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
