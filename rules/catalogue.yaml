@@ -1522,7 +1522,7 @@ alerts:
           # What keeps it firing.
           or on (job, instance, name) (
             max by (job, instance, name) (gjallarhorn:last{alertname="HostUnitFailed"} and on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-            or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0))
+            or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0))
           )
           and on (job, instance, name) (gjallarhorn:held{alertname="HostUnitFailed"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostUnitFailed"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostUnitFailed"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "name"
@@ -1531,7 +1531,7 @@ alerts:
         or gjallarhorn:current{alertname="HostUnitFailed"}
         and on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
         unless on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-        or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0)
+        or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0)
   HostnameChanged:
     set: essential
     file: watching

@@ -1291,7 +1291,7 @@ groups:
       over: '{{ stripPort $labels.instance }}: {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}, backup alert cleared'
       runbook_url: /runbooks/BackupMissing
       summary: |-
-        {{ stripPort $labels.instance }}: {{ if and (eq $labels.type "dataset") (match "^(not-included|same-pool)$" $labels.reason) }}no backup is known here for {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}
+        {{ stripPort $labels.instance }}: {{ if and (eq $labels.type "dataset") (match "^(not-included|same-pool)$" $labels.reason) }}no backup is known here for {{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}. Name or make one
         {{- else }}{{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }} has no backup, {{ if eq $labels.reason "host-path" }}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool" }}its copies are on the same pool
         {{- else if eq $labels.reason "excluded" }}{{ or $labels.target "the backup" }} excludes it

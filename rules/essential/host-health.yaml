@@ -304,7 +304,7 @@ groups:
         # What keeps it firing.
         or on (job, instance, name) (
           max by (job, instance, name) (gjallarhorn:last{alertname="HostUnitFailed"} and on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-          or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0))
+          or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0))
         )
         and on (job, instance, name) gjallarhorn:held{alertname="HostUnitFailed"} >= 600,
         "alert_id", "/", "job", "instance", "name"
@@ -313,7 +313,7 @@ groups:
       or gjallarhorn:current{alertname="HostUnitFailed"}
       and on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
       unless on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-      or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0)
+      or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostUnitFailed

@@ -47,7 +47,7 @@ tests:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: tank, data: tank/mail, reason: same-pool, state: none, type: dataset}
             exp_annotations:
               evidence: "fault 1800 1800 BackupMissing/info/gjallarhorn-exporter/odin/dataset/tank/mail\ninterval 900"
-              summary: "odin: no backup is known here for dataset tank/mail"
+              summary: "odin: no backup is known here for dataset tank/mail. Name or make one"
               over: "odin: dataset tank/mail, backup alert cleared"
               action: *missing_action
               description: *missing_description

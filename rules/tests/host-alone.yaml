@@ -55,7 +55,7 @@ tests:
     input_series:
       - {series: 'host_units_failed{job="e",instance="odin"}', values: 0x90}
       - {series: 'host_unit_restarts_total{job="e",instance="odin",name="fast.service"}', values: 12+12x40 stale}
-      - {series: 'host_unit_restarts_total{job="e",instance="odin",name="slow.service"}', values: 1x9 2x9 3x9 4x9 5x9 6x9 7x9 8x9 9x10}
+      - {series: 'host_unit_restarts_total{job="e",instance="odin",name="slow.service"}', values: 1x6 2x6 3x6 4x6 5x6 6x6 7x6 8x6 9x6 10x6 11x6 12x6 13x6}
       - {series: 'host_unit_restarts_total{job="e",instance="odin",name="waited.service"}', values: 2 14 26 30x87}
       - {series: 'host_unit_restarts_total{job="e",instance="odin",name="getty@tty1.service"}', values: 1+1x90}
       - {series: 'host_unit_state{job="e",instance="odin",name="backup.service",state="activating"}', values: 1x90}

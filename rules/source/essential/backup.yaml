@@ -682,7 +682,7 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}:
-            {{ if and (eq $labels.type "dataset") (match "^(not-included|same-pool)$" $labels.reason) }}no backup is known here for ${data}
+            {{ if and (eq $labels.type "dataset") (match "^(not-included|same-pool)$" $labels.reason) }}no backup is known here for ${data}. Name or make one
             {{- else }}${data} has no backup, ${reason}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: ${data}, backup alert cleared

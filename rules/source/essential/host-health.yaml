@@ -20,7 +20,7 @@ groups:
       # A timer or systemd starts it again and again. An attempt is no health, and does not start the wait anew.
       not_settled: |-
         node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-        or ${restarts_often} and increase(${restarts}[15m]) > 0
+        or ${restarts_often} and increase(${restarts}[8m]) > 0
       sensors: (node_hwmon_temp_celsius or host_chip_temperature_celsius)
       # In a text. The sensor of an AMD CPU is named by its place on the PCI bus.
       chip: '{{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }}'

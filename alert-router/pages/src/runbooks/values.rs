@@ -35,7 +35,7 @@ const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors 
 const ON_THE_HOST: &str = "StoreGap StoreCorrupt IdentityBroken VoterLagging NodeNotConform NodeMemoryCgroupOff \
                            EccCorrected EccUncorrected HostDiskFull HostDiskMissing HostDiskReadOnly DiskErrors \
                            PiFanGone PiPsuWeak PiSamplerStale PiSensorLost PiSoftTempLimit PiThrottled PiUnderVoltage \
-                           PiUnderVoltageSinceBoot SourceLost SourceBlocked RoleMissing Zfs* Smart*";
+                           SourceLost SourceBlocked RoleMissing Zfs* Smart*";
 const UNCOVERED: &str = "BackupMissing BackupDataDropped BackupCopyExpiring";
 const WORKLOADS: &str = "AppDown AppUpdateFailed AppOutOfMemory VolumeFull CronJobFailing";
 

@@ -118,7 +118,7 @@ pub(crate) struct SetupFlags {
     #[arg(long)]
     pub(crate) undo: bool,
     /// Also enable gjallarhorn-smart.timer, as the package does
-    #[arg(long, hide = true, conflicts_with = "undo")]
+    #[arg(long, conflicts_with = "undo")]
     pub(crate) smart: bool,
     /// Answer only these monitoring hosts, this host and the members of its cluster: names,
     /// addresses or networks; may be repeated

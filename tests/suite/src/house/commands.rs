@@ -221,12 +221,15 @@ fn is_assignment(word: &str) -> bool {
 fn missing(program: &[String], root: &Path) -> Vec<String> {
     let name = program[0].as_str();
     let arguments = program[1..].iter().map(String::as_str);
-    let is_ours = |word: &&str| word.starts_with("gjallarhorn") || word.ends_with("-exporter");
+    let is_ours = |word: &&str| {
+        word.starts_with("gjallarhorn")
+            || (word.ends_with("-exporter") && !word.starts_with("prometheus-"))
+    };
     let exists = |path: String| root.join(path).exists();
     match name {
         "systemctl" | "journalctl" => {
             let units = arguments
-                .map(|word| word.trim_end_matches(".service"))
+                .map(|word| word.trim_end_matches(".service").trim_end_matches(".timer"))
                 .filter(is_ours)
                 .filter(|unit| !exists(format!("deploy/systemd/{unit}.service")));
             units

@@ -129,7 +129,7 @@ pub(super) fn run_with(
 }
 
 /// Keeps other runs from the file until the result is dropped. `None` if one is at work.
-fn take_turn(path: &Path) -> io::Result<Option<File>> {
+fn take_turn(path: &Path) -> io::Result<Option<Turn>> {
     fs::create_dir_all(path.parent().unwrap_or(path))?;
     // Whoever may open it could stop all readings.
     let file = File::options()
@@ -138,9 +138,19 @@ fn take_turn(path: &Path) -> io::Result<Option<File>> {
         .mode(0o600)
         .open(path.with_extension("lock"))?;
     match file.try_lock() {
-        Ok(()) => Ok(Some(file)),
+        Ok(()) => Ok(Some(Turn(file))),
         Err(TryLockError::WouldBlock) => Ok(None),
         Err(TryLockError::Error(error)) => Err(error),
+    }
+}
+
+/// Holds the lock of a run.
+struct Turn(File);
+
+impl Drop for Turn {
+    fn drop(&mut self) {
+        // Closing is not enough while another thread's child has a copy of the file.
+        let _ = self.0.unlock();
     }
 }
 
