@@ -20,6 +20,7 @@ mod coverage_message;
 mod crash;
 mod cures;
 mod dashboards;
+mod defaults;
 mod failing_target;
 mod first_steps;
 mod fortnight;

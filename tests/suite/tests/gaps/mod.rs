@@ -248,6 +248,19 @@ fn is_green(message: &Message) -> bool {
     message.line.starts_with('✅')
 }
 
+/// The first message that rings for the fault of a case in the form of `gaps.txt`. An info counts
+/// as a warning here.
+pub(crate) fn first_ring(case: &str, groups: &[Value]) -> Result<Option<Message>> {
+    let case = cases::parse(case)?.pop().context("no case")?;
+    let rules = Rules::of(&case, groups)?;
+    let intervals = Intervals {
+        scrape: MINUTE,
+        evaluation: 2 * MINUTE,
+    };
+    let messages = Course::until_it_fires(&case, &rules, intervals).messages(&case, &rules)?;
+    Ok(messages.into_iter().find(|message| message.rings))
+}
+
 /// Reminders are the only sounds after the first.
 fn check_rings(messages: &[Message]) -> Result<()> {
     let first = messages.first().context("it does not fire")?;

@@ -52,6 +52,8 @@ pub(crate) enum What {
     LostDisk,
     /// The kernel kills its app, which has reached its memory limit.
     AtLimit,
+    /// Its app ends at each start.
+    DeadApp,
     /// These get new pods, wherever they run.
     NewExporters,
     NewRouter,

@@ -54,12 +54,21 @@ impl Installation {
     pub(crate) fn render(layout: Layout, stack: Option<&str>, own: &Value) -> Result<Self> {
         let (mut chart_values, stack_values) = values(layout)?;
         chart_values.push(own.clone());
+        Self::with(&chart_values, stack, &stack_values)
+    }
+
+    /// The same with these files of values, and no others.
+    pub(crate) fn with(
+        chart_values: &[Value],
+        stack: Option<&str>,
+        stack_values: &[Value],
+    ) -> Result<Self> {
         let chart = checkout().join("deploy/helm/gjallarhorn");
-        let chart = helm("gjallarhorn", chart, "gjallarhorn", &chart_values)?;
+        let chart = helm("gjallarhorn", chart, "gjallarhorn", chart_values)?;
         let stack = match stack {
             Some(version) => {
                 let folder = stack_folder(version)?;
-                helm("kube-prom-stack", folder, "observability", &stack_values)?
+                helm("kube-prom-stack", folder, "observability", stack_values)?
             }
             None => Vec::new(),
         };
@@ -109,6 +118,14 @@ impl Installation {
             }
             None => Ok(read(STACK_VALUES)?["alertmanager"]["config"].to_string()),
         }
+    }
+
+    /// The spec of the pods of a component of our chart, if it is installed.
+    pub(crate) fn pod_spec(&self, component: &str) -> Option<&Value> {
+        let mut templates = self.chart.iter().map(|one| &one["spec"]["template"]);
+        let own = templates
+            .find(|one| one["metadata"]["labels"]["app.kubernetes.io/component"] == component);
+        Some(&own?["spec"])
     }
 
     /// The files of a ConfigMap.
@@ -268,7 +285,7 @@ fn release_values(file: &str) -> Result<Value> {
     Ok(objects[0]["spec"]["values"].take())
 }
 
-fn documents(text: &str) -> Result<Vec<Value>> {
+pub(crate) fn documents(text: &str) -> Result<Vec<Value>> {
     let documents = yaml_serde::Deserializer::from_str(text).map(Value::deserialize);
     Ok(documents.collect::<Result<_, _>>()?)
 }

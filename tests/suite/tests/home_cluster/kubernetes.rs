@@ -77,6 +77,11 @@ impl Moment<'_> {
         self.runs_daemons(node) && !lately.any(|was| matches!(was, Health::Drained | Health::Full))
     }
 
+    fn has_dead_app(self, node: u8) -> bool {
+        let mut begun = self.course.begun(What::DeadApp, self.second);
+        begun.any(|scene| scene.node == node && scene.time.contains(&self.second))
+    }
+
     fn count(self, is_counted: impl Fn(u8) -> bool) -> u64 {
         (1..=self.course.nodes)
             .filter(|node| is_counted(*node))
@@ -169,10 +174,14 @@ impl Moment<'_> {
     fn app(self, page: &mut Page, node: u8) {
         let app = app(node);
         let deployment = format!("namespace=home deployment={app}");
+        let is_dead = self.has_dead_app(node);
         for (name, value) in [
             ("spec_replicas", true),
             ("status_replicas_updated", true),
-            ("status_replicas_available", self.runs_apps(node)),
+            (
+                "status_replicas_available",
+                self.runs_apps(node) && !is_dead,
+            ),
         ] {
             page.put(&format!("kube_deployment_{name}"), &deployment, value);
         }
@@ -184,6 +193,10 @@ impl Moment<'_> {
             let status = "kube_pod_container_status";
             let container = format!("{pod} container=app");
             page.put(&format!("{status}_restarts_total"), &container, kills);
+            if is_dead {
+                let reason = format!("{container} reason=CrashLoopBackOff");
+                page.put(&format!("{status}_waiting_reason"), &reason, true);
+            }
             if kills > 0 {
                 let reason = format!("{container} reason=OOMKilled");
                 page.put(&format!("{status}_last_terminated_reason"), &reason, true);
@@ -226,7 +239,9 @@ impl Moment<'_> {
         }
         if let Some(node) = node {
             let labels = format!("{pod} condition=true");
-            page.put("kube_pod_status_ready", &labels, self.runs_apps(node));
+            let is_dead = claim == app(node) && self.has_dead_app(node);
+            let is_ready = self.runs_apps(node) && !is_dead;
+            page.put("kube_pod_status_ready", &labels, is_ready);
         }
     }
 

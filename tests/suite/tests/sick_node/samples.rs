@@ -19,11 +19,14 @@ pub(super) fn scrape(course: &Course, pods: &[Pod], second: u64) -> Result<BTree
         targets.push(Target { labels, page });
     };
     for pod in pods {
+        let Some(labels) = pod.labels.clone() else {
+            continue;
+        };
         let page = match pod.component.as_str() {
             "quorum" => quorum(course, pod.node, second),
             _ => Page::default(),
         };
-        add(pod.node, pod.labels.clone().unwrap_or_default(), page);
+        add(pod.node, labels, page);
     }
     for node in 1..=course.nodes {
         let page = card(course.health(node, second));

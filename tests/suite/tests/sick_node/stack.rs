@@ -14,6 +14,7 @@ use gjallarhorn_suite::promtool::{self, Firing};
 use serde_json::{Value, json};
 
 use super::samples;
+use crate::defaults::released;
 use crate::home_cluster::course::Health::{Drained, Expired, Full, NotReady, Off, Stopped};
 use crate::home_cluster::course::{Course, MINUTE, Scene, What};
 use crate::home_cluster::installation::{Installation, Layout};
@@ -86,6 +87,45 @@ fn each_fault_is_one_message(layout: Layout, stack: &str) -> Result<()> {
             })?;
             for line in without_notices(&sent) {
                 wrong.push(format!("{what:?} {nodes:?} in a maintenance: {line}"));
+            }
+        }
+    }
+    ensure!(wrong.is_empty(), "{wrong:#?}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs promtool, GJALLARHORN_STACK and the history of this repository"]
+fn with_the_values_of_the_last_release_a_dead_app_and_a_dead_node_ring_once() -> Result<()> {
+    let (mut wrong, mut tried) = (Vec::new(), Vec::new());
+    for set in released::sets()? {
+        let installation = Installation::with(&set.chart, Some("88.5.3"), &set.stack)?;
+        let rules = json!(installation.groups());
+        if tried.contains(&rules) {
+            println!("{}: the same rules as an earlier set", set.name);
+            continue;
+        }
+        tried.push(rules);
+
+        for (what, node, expected) in [
+            (What::DeadApp, 2, "wiki-pi-2"),
+            (What::Is(Off), 3, "pi-3"),
+            (What::Is(Off), 4, "pi-4"),
+        ] {
+            let scenes = vec![scene(node, what, 5, 34)];
+            let mut alerts = evaluate(&installation, scenes.clone(), MINUTES)?;
+            if set.has_monitoring_host {
+                // That host has the chart's default rules too, and sends to the same router.
+                let host = Installation::render(Layout::Addon, None, &json!({}))?;
+                for (all, more) in alerts.iter_mut().zip(evaluate(&host, scenes, MINUTES)?) {
+                    all.extend(more);
+                }
+            }
+            let sent = messages(&installation, &alerts, |_, _| {})?;
+            let outcome = format!("{}, {what:?} on {node}: {:?}", set.name, rang(&sent));
+            println!("{outcome} of {:?}", names(&alerts));
+            if !matches!(rang(&sent)[..], [line] if line.contains(expected)) {
+                wrong.push(outcome);
             }
         }
     }
