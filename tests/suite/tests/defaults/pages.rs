@@ -1,4 +1,4 @@
-//! The pages of the exporter on the machines of `machines.py`, and those of the other programs.
+//! The pages of the exporter on the machines of `serve_pages.py`, and those of the other programs.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -49,7 +49,7 @@ pub(super) fn print(configuration: &str, mounts: &[&str]) -> Result<Pages> {
     let folder = temporary()?;
     Program::new("machines", "unshare")
         .args(["--map-root-user", "--net"])
-        .arg(checkout().join("tests/suite/tests/defaults/machines.py"))
+        .arg(checkout().join("tests/suite/tests/defaults/serve_pages.py"))
         .arg(folder.path())
         .arg(program("gjallarhorn-exporter")?)
         .arg(Package::unpack("restic")?.file("bin/restic"))

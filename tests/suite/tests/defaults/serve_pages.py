@@ -1,7 +1,7 @@
 #!/usr/bin/env -S python3 -B
 """The machines of rules/tests/defaults.txt, made from those of `make run HOUSE=1`. Run it in a network namespace of its own.
 
-machines.py FOLDER EXPORTER RESTIC CONFIGURATION [MOUNT...]
+serve_pages.py FOLDER EXPORTER RESTIC CONFIGURATION [MOUNT...]
 
 It writes the page of each machine to FOLDER/pages. CONFIGURATION is that of the installation, as JSON. With MOUNTs, the exporter sees
 only these folders of a machine, as in a pod.
@@ -22,7 +22,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 # The module `machines` that is wanted here is the one of the demo.
-sys.path[0] = str(Path(__file__).resolve().parents[4] / "scripts/run/house")
+sys.path.insert(0, str(Path(__file__).resolve().parents[4] / "scripts/run/house"))
 
 import disks
 import machines
