@@ -1915,9 +1915,34 @@ alerts:
     set: essential
     file: pi
     host_label: instance
+    numbers:
+      celsius:
+        default: 70.0
+        min: 0.0
+        max: 85.0
+        whole: true
+        unit: °C from which it counts
+        suffixes:
+        - celsius
+        - °c
+        - c
+        - °
+    threshold: celsius
     rules:
     - severity: warning
       wait: 300
+      observed: |-
+        label_join(
+          # The fault.
+          rpi_fan_stalled == 1 unless on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) < <<celsius>>
+          # What keeps it firing.
+          or on (job, instance, fan) (rpi_fan_stalled == 1)
+          and on (job, instance, fan) (gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanStalled",alert_group!~".*-optional"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "fan"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}
+        and on (job, instance, fan) (rpi_fan_stalled)
   PiHot:
     set: optional
     file: pi

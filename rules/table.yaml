@@ -92,7 +92,7 @@
 - {name: PiUnderVoltageSinceBoot, severity: info, set: essential, file: pi, remembered: true, roles: [pi], metrics: [host_boot_age_seconds, rpi_reset_cause, rpi_throttle_events_total, rpi_throttle_occurred_since_boot], labels: [instance]}
 - {name: PiThrottled, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_board_info, rpi_temperature_celsius, rpi_throttle_active], labels: [instance]}
 - {name: PiTooHot, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_temperature_celsius, rpi_temperature_limit_celsius, rpi_throttle_active], labels: [instance]}
-- {name: PiFanStalled, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_fan_stalled], labels: [fan, instance]}
+- {name: PiFanStalled, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_fan_stalled, rpi_temperature_celsius], labels: [fan, instance]}
 - {name: PiFanGone, severity: warning, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_fan_expected], labels: [instance]}
 - {name: PiRtcCellLow, severity: info, set: essential, file: pi, remembered: true, roles: [pi], metrics: [rpi_rtc_battery_volts], labels: [instance]}
 - {name: PrometheusNotStoring, severity: critical, set: essential, file: prometheus, remembered: false, roles: [], metrics: [up], labels: [cause]}

@@ -164,7 +164,10 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        rpi_fan_stalled == 1,
+        rpi_fan_stalled == 1 unless on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) < 70
+        # What keeps it firing.
+        or on (job, instance, fan) (rpi_fan_stalled == 1)
+        and on (job, instance, fan) gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} >= 300,
         "alert_id", "/", "job", "instance", "fan"
       )
       # The data that shows health.

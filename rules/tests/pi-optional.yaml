@@ -116,6 +116,10 @@ tests:
         values: 1x40
       - series: rpi_fan_stalled{job="gjallarhorn-exporter",instance="pi-2",fan="pwmfan"}
         values: 0x40
+      # It spins, and reports 0 rpm.
+      - {series: 'rpi_fan_stalled{job="gjallarhorn-exporter",instance="pi-4",fan="pwmfan"}', values: 1x40}
+      - {series: 'rpi_temperature_celsius{job="gjallarhorn-exporter",instance="pi-4",sensor="soc"}', values: 62x40}
+      - {series: 'rpi_temperature_celsius{job="gjallarhorn-exporter",instance="odrerir",sensor="soc"}', values: 72x40}
       - series: rpi_fan_expected{job="gjallarhorn-exporter",instance="odrerir"}
         values: 1x10 0x30
       - series: rpi_fan_expected{job="gjallarhorn-exporter",instance="pi-2"}

@@ -99,7 +99,7 @@ groups:
 
   # PiFanStalled, from rules/source/essential/pi.yaml
   - alert: PiFanStalled
-    expr: rpi_fan_stalled == 1
+    expr: rpi_fan_stalled == 1 unless on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) < 70
     for: 5m
     labels:
       severity: warning

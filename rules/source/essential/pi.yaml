@@ -181,8 +181,13 @@ groups:
           runbook_url: /runbooks/PiTooHot
 
       - alert: PiFanStalled
+        # Some fans of a Pi 5 report 0 rpm while they spin. Those keep their board cooler than this.
+        numbers: {celsius: 70}
+        settings: {threshold: celsius, limits: {celsius: 0 to 85 °C from which it counts}}
         for: 5m
-        expr: rpi_fan_stalled == 1
+        expr: rpi_fan_stalled == 1 unless on (job, instance) ${temperature} < ${celsius}
+        condition: rpi_fan_stalled == 1
+        while: rpi_fan_stalled == 1
         identity: [job, instance, fan]
         healthy: rpi_fan_stalled
         removed: on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)

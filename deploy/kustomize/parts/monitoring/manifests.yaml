@@ -1942,7 +1942,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(rpi_fan_stalled==1,"alert_id","/","job","instance","fan")or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}and on(job,instance,fan)(rpi_fan_stalled)
+          label_join(rpi_fan_stalled==1 unless on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})<70 or on(job,instance,fan)(rpi_fan_stalled==1)and on(job,instance,fan)gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"}>=300,"alert_id","/","job","instance","fan")or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}and on(job,instance,fan)(rpi_fan_stalled)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiFanStalled

@@ -20,6 +20,7 @@ import urllib.request
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import Any
 
 # The module `machines` that is wanted here is the one of the demo.
 sys.path.insert(0, str(Path(__file__).resolve().parents[4] / "scripts/run/house"))
@@ -99,7 +100,16 @@ def print_page(root: Path, named: dict[str, object] | None = None, until: str = 
     seen = root if "backup" in (named or {}) else as_mounted(root)
     hostname = root / "etc/hostname"
     environment = {"NODE_NAME": hostname.read_text().strip() if hostname.exists() else "odin"} if MOUNTS else {}
-    flags = ["--config", folder / "exporter.yaml", "--root", seen, "--state-dir", folder / "state", "--web.listen-address", address]
+    flags: list[str | Path] = [
+        "--config",
+        folder / "exporter.yaml",
+        "--root",
+        seen,
+        "--state-dir",
+        folder / "state",
+        "--web.listen-address",
+        address,
+    ]
 
     with subprocess.Popen([EXPORTER, "serve", "--log.level=error", *flags], env=environment) as exporter:
         try:
@@ -114,14 +124,14 @@ def scrape(address: str, until: str) -> str:
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError):
             direct.open(f"http://{address}/-/ready", timeout=TIMEOUT).close()
-            page = direct.open(f"http://{address}/metrics", timeout=TIMEOUT).read().decode()
+            page: str = direct.open(f"http://{address}/metrics", timeout=TIMEOUT).read().decode()
             if until in page:
                 return page
         time.sleep(0.5)
     raise TimeoutError(f"{address} has no page with `{until}`")
 
 
-def change_disk(root: Path, change: Callable[[dict], None]) -> None:
+def change_disk(root: Path, change: Callable[[dict[str, Any]], None]) -> None:
     """Changes what smartctl has said of the first disk."""
     file = root / "var/lib/gjallarhorn-smart/disks.json"
     readings = json.loads(file.read_text())
@@ -201,7 +211,7 @@ def backups() -> None:
     root = server("backups", {"srv/dumps/today.dump": "data", "srv/password": "demo"})
     password = root / "srv/password"
     password.chmod(0o600)
-    restic = [RESTIC, "--quiet", "--no-cache", "--repo", root / "srv/restic", "--password-file", password]
+    restic: list[str | Path] = [RESTIC, "--quiet", "--no-cache", "--repo", root / "srv/restic", "--password-file", password]
     subprocess.run([*restic, "init"], check=True)
     subprocess.run([*restic, "backup", root / "srv/dumps"], check=True)
     targets = {

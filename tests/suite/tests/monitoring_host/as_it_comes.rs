@@ -57,8 +57,8 @@ echo 127.0.0.1 cloud.lan >>/etc/hosts
 
 const PI: &str = r"
 put sys/class/thermal/thermal_zone0/type cpu-thermal
-put sys/class/thermal/thermal_zone0/temp 55000
-for file in name=pwmfan fan1_input=0 pwm1=175; do put sys/class/hwmon/hwmon2/${file%=*} ${file#*=}; done
+put sys/class/thermal/thermal_zone0/temp 76000
+for file in name=pwmfan fan1_input=0 pwm1=250; do put sys/class/hwmon/hwmon2/${file%=*} ${file#*=}; done
 put dev/vcio_gencmd/get_config_arm_freq arm_freq=2400
 put dev/vcio_gencmd/get_throttled throttled=0x0
 put dev/vcio_gencmd/measure_clock_arm 'frequency(0)=2400000000'
