@@ -163,12 +163,9 @@ render --show-only templates/smart.yaml --set smart.nodeSelector.a=x \
   --set-json "exporter.$terms=[$(term b), $(term c)]" --set-json "smart.$terms=[$(term d)]"
 [ "$(sed -n 's/.*- key: //p' <<<"$out" | xargs)" = 'a b d a c d' ] || fail "the values of smart do not narrow those of the exporter"
 
-local_images() { # HELM ARGUMENTS...
-  render "$@"
-  out=$(grep ' image: ' <<<"$out") || fail "the chart has no image"
-  ! grep -v ' image: localhost/' <<<"$out" || fail "an image is pulled from a registry that nobody named"
-}
-local_images
+render
+out=$(grep ' image: ' <<<"$out") || fail "the chart has no image"
+! grep -v ' image: localhost/' <<<"$out" || fail "an image is pulled from a registry that nobody named"
 
 render --set router.config.external_url=http://pi.lan,router.tokenSecret=token
 has '"http://pi.lan/runbooks/' "no dashboard links to the router's runbooks"

@@ -99,6 +99,11 @@ fn each_fault_is_one_message(layout: Layout, stack: &str) -> Result<()> {
 fn with_the_values_of_the_last_release_a_dead_app_and_a_dead_node_ring_once() -> Result<()> {
     let (mut wrong, mut tried) = (Vec::new(), Vec::new());
     for set in released::sets()? {
+        let has_no_rules = |values: &serde_json::Value| values["monitoring"]["enabled"] == false;
+        if set.chart.iter().any(has_no_rules) {
+            println!("{}: none of our rules, which would name the node", set.name);
+            continue;
+        }
         let installation = Installation::with(&set.chart, Some("88.5.3"), &set.stack)?;
         let rules = json!(installation.groups());
         if tried.contains(&rules) {
