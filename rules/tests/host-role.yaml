@@ -44,7 +44,7 @@ tests:
       - {series: 'node_time_seconds{job="node",instance="odin:9100"}', values: 0+60x90}
       - {series: 'node_boot_time_seconds{job="node",instance="odin:9100"}', values: 0x15 960x15 1920x15 2880x50}
     promql_expr_test:
-      - {eval_time: 65m, expr: 'count by (job) (count_over_time(ALERTS[2h]))', exp_samples: [{labels: '{job="node"}', value: 7}]}
+      - {eval_time: 65m, expr: 'count by (job) (count_over_time(ALERTS{alertname!="HostRebooted"}[2h]))', exp_samples: [{labels: '{job="node"}', value: 7}]}
 
   - name: a node_exporter that is named by its address dies, and the host role sees the repair
     interval: 1m

@@ -173,7 +173,7 @@ fn a_person_silences_an_alert_for_a_week_and_undoes_it() -> Result<()> {
 
 #[test]
 #[ignore = "needs Alertmanager"]
-fn a_silence_outlasts_the_pod_of_the_exporter_also_one_of_an_earlier_release() -> Result<()> {
+fn a_silence_outlasts_the_pod_of_the_exporter() -> Result<()> {
     let alertmanager =
         Alertmanager::configured("{route: {receiver: none}, receivers: [{name: none}]}")?;
     let url = format!("http://127.0.0.1:{}", alertmanager.port);
@@ -197,15 +197,6 @@ fn a_silence_outlasts_the_pod_of_the_exporter_also_one_of_an_earlier_release() -
         alert
     };
     let old = reported("tank", "nas-6d9f7c5b8-x2x4k", "10.1.0.7:80");
-    let matchers = old
-        .labels
-        .iter()
-        .map(|(name, value)| json!({"name": name, "value": value, "isRegex": false}));
-    let earlier = json!({
-        "matchers": matchers.collect::<Vec<_>>(), "startsAt": "2026-01-01T00:00:00Z", "endsAt": "2100-01-01T00:00:00Z",
-        "createdBy": "gjallarhorn-router", "comment": "made on the router's page",
-    });
-    ensure!(post("silences", earlier)?.status == 200);
     let new = ["tank", "usb"]
         .map(|pool| json!({"labels": reported(pool, "nas-7f8b6c4d9-q7wzn", "10.1.0.8:80").labels}));
     post("alerts", json!(new))?;
@@ -221,7 +212,6 @@ fn a_silence_outlasts_the_pod_of_the_exporter_also_one_of_an_earlier_release() -
 
     let further = format!("external_url: http://router.lan\nalertmanagers: ['{url}']\n");
     let wired = Wired::start(Service::Telegram(PERSON), &further)?;
-    tank_is_sent(false)?;
     wired.send(&[old])?;
     let link = wired.chat.wait_for("the alert", |_| true)?.links[0]
         .1

@@ -19,10 +19,12 @@ const EVERYTHING: &str =
     "backup.enabled=true,monitoring.rules.other_exporters={all},monitoring.rules.optional={all}";
 /// They follow a sentence that names the packages, or are about runs that only the program on a
 /// host can record.
-const FOR_PACKAGES: [&str; 5] = [
+const FOR_PACKAGES: [&str; 7] = [
     "systemctl reload prometheus",
     "gjallarhorn-exporter run ",
     "sudo gjallarhorn-exporter setup",
+    "gjallarhorn-router setup",
+    "sudo systemctl start gjallarhorn-smart",
     "sudo chmod 644 /etc/gjallarhorn/",
     "sudo install -m 644 /var/lib/gjallarhorn/",
 ];

@@ -155,22 +155,22 @@ fn five_are_one_message_and_a_sixth_is_the_next() -> Result<()> {
     let [five, sixth] = messages.as_slice() else {
         panic!("{} messages", messages.len())
     };
-    for (_, kind, name, _, words) in FIVE {
-        assert!(
-            five.text
-                .contains(&format!("{kind} {name} has no backup, {words}")),
-            "{name}"
-        );
+    for (_, kind, name, reason, words) in FIVE {
+        let line = match reason {
+            "same-pool" => format!("no backup is known here for {kind} {name}"),
+            _ => format!("{kind} {name} has no backup, {words}"),
+        };
+        assert!(five.text.contains(&line), "{name}");
         assert!(!sixth.text.contains(name), "{name} is told again");
     }
     assert!(
         five.text.contains("default storage of MicroK8s")
-            && five.text.contains("the runbook says how to mark it")
+            && five.text.contains("name it in `elsewhere`")
     );
     assert!(!five.text.contains("tank/home") && !five.rings && !sixth.rings);
     assert_eq!(
         sixth.line,
-        "🔵 odin: dataset tank/sixth has no backup, no watched backup includes it"
+        "🔵 odin: no backup is known here for dataset tank/sixth. Name or make one"
     );
     Ok(())
 }

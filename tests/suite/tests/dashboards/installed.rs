@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::alert_settings::{helm, of_chart};
 
-const SETTINGS: &str = "house: all";
+const SETTINGS: &str = "other_exporters: all";
 
 /// The recording and alerting rules of an installation.
 pub(super) struct Rules(Vec<Value>);
