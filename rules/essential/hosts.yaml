@@ -260,10 +260,10 @@ groups:
         unless on (job, instance, device, alert_subject) (node_filesystem_size_bytes or host_filesystem_size_bytes)
         unless on (instance, alert_subject) gjallarhorn:term:lost
       or gjallarhorn:current{alertname=~"HostDiskReadOnly"}
-        and on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host"}) == 1
+        and on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host",source=~"system_disk|other_disks"}) == 1
         unless on (job, instance, mountpoint) (host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)
       or gjallarhorn:current{alertname=~"HostDiskMissing"}
-        and on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host"}) == 1
+        and on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host",source=~"system_disk|other_disks"}) == 1
         unless on (job, instance, mountpoint) (host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken) and on (job, instance) host_filesystem_mounted
       or gjallarhorn:current{alertname=~"DiskFailing"}
         and on (job, instance) smartctl_device

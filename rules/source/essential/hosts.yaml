@@ -35,7 +35,7 @@ groups:
         unless on (job, instance, device, alert_subject) ${size}
         unless on (instance, alert_subject) ${lost}
       not_listed: |-
-        on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host"}) == 1
+        on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host",source=~"system_disk|other_disks"}) == 1
         unless on (job, instance, mountpoint) (host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)
       # Parts of texts, after `find_mount`. An alert of an earlier release may lack the mount point.
       find_mount: ${current_labels}

@@ -204,7 +204,7 @@ fn of_twelve_claims_and_twenty_datasets_exactly_five_are_named() -> Result<()> {
         "claim home/notebook has no backup, no watched backup includes it",
         "claim home/paperless has no backup, Velero skips hostPath volumes",
         "dataset tank/data/new has no backup, it is not replicated with its parent",
-        "dataset tank/only-snapshots has no backup, its copies are on the same pool",
+        "no backup is known here for dataset tank/only-snapshots",
         "dataset tank/srv/downloads has no backup, restic excludes it",
     ];
     assert!(

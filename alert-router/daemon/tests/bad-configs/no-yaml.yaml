@@ -1,2 +1,2 @@
 listen: ["a"
-#> no-yaml.yaml:3: YAML cannot be read at column 1. In this line and above it, check for tabs, a missing space after a colon, and missing quotes around a value that begins with `*`, `@`, `%`, `!` or `:`
+#> no-yaml.yaml:3: YAML cannot be read at column 1. In this line and above it, check for tabs, wrong indentation, an open quote, a missing space after a colon, and missing quotes around a value that begins with `*`, `@`, `%`, `!` or `:`

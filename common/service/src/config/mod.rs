@@ -37,8 +37,9 @@ pub use url::BaseUrl;
 const LIMIT_BYTES: usize = 1024 * 1024;
 
 /// The usual cures for a text that is not YAML.
-const HINT: &str = "In this line and above it, check for tabs, a missing space after a colon, and \
-                    missing quotes around a value that begins with `*`, `@`, `%`, `!` or `:`";
+const HINT: &str = "In this line and above it, check for tabs, wrong indentation, an open quote, \
+                    a missing space after a colon, and missing quotes around a value that \
+                    begins with `*`, `@`, `%`, `!` or `:`";
 
 /// Why a configuration was refused. `Display` is a complete sentence for the user.
 #[derive(Debug, thiserror::Error)]
