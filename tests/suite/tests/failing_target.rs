@@ -178,7 +178,7 @@ fn a_full_mailbox_or_an_overloaded_discord() -> Result<()> {
 fn a_wrong_host_name() -> Result<()> {
     let host = format!("host: {NO_HOST}");
     mail_fails(free_port()?, &[("host: localhost", &host)], "lookup")?;
-    discord_fails(&format!("https://{NO_HOST}"), &[], "lookup")
+    discord_fails(&format!("https://{NO_HOST}"), &[], "invalid dns name")
 }
 
 #[test]

@@ -4,9 +4,9 @@ use super::*;
 
 const SETUP: &str = "gjallarhorn-router setup --yes";
 const APPLY: &str = "gjallarhorn-router alerts apply";
-const CHECK: &str = "gjallarhorn-router check; true";
+const CHECK: &str = "gjallarhorn-router check || true";
 const RETENTION: &str = "curl -sf 127.0.0.1:9090/api/v1/status/runtimeinfo";
-const RULES: &str = "curl -sf 127.0.0.1:9090/api/v1/rules | grep -c CellarWet; true";
+const RULES: &str = "curl -sf 127.0.0.1:9090/api/v1/rules | grep -c CellarWet || true";
 const HOSTS: &str = "cat /etc/prometheus/gjallarhorn/hosts.yml";
 
 const MINE: &str = "/etc/gjallarhorn/rules/mine.yml";
