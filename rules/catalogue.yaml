@@ -1522,7 +1522,7 @@ alerts:
           # What keeps it firing.
           or on (job, instance, name) (
             max by (job, instance, name) (gjallarhorn:last{alertname="HostUnitFailed"} and on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-            or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0))
+            or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0))
           )
           and on (job, instance, name) (gjallarhorn:held{alertname="HostUnitFailed"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostUnitFailed"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostUnitFailed"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "name"
@@ -1531,7 +1531,7 @@ alerts:
         or gjallarhorn:current{alertname="HostUnitFailed"}
         and on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
         unless on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-        or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[15m]) > 0)
+        or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0)
   HostnameChanged:
     set: essential
     file: watching
@@ -1915,9 +1915,34 @@ alerts:
     set: essential
     file: pi
     host_label: instance
+    numbers:
+      celsius:
+        default: 70.0
+        min: 0.0
+        max: 85.0
+        whole: true
+        unit: °C from which it counts
+        suffixes:
+        - celsius
+        - °c
+        - c
+        - °
+    threshold: celsius
     rules:
     - severity: warning
       wait: 300
+      observed: |-
+        label_join(
+          # The fault.
+          rpi_fan_stalled == 1 unless on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) < <<celsius>>
+          # What keeps it firing.
+          or on (job, instance, fan) (rpi_fan_stalled == 1)
+          and on (job, instance, fan) (gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanStalled",alert_group!~".*-optional"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "fan"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}
+        and on (job, instance, fan) (rpi_fan_stalled)
   PiHot:
     set: optional
     file: pi
