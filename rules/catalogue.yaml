@@ -262,6 +262,16 @@ alerts:
     rules:
     - severity: info
       wait: 0
+  BackupHistoryLost:
+    set: essential
+    file: backup
+    host_label: instance
+    subject:
+      kind: backup
+      label: target
+    rules:
+    - severity: warning
+      wait: 300
   BackupInFuture:
     set: essential
     file: backup-upkeep
@@ -312,7 +322,8 @@ alerts:
         label_join(
           # The fault.
           increase(backup_lost_total[1d]) > 0
-          and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
+          and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
+          unless on (job, instance, target, item) backup_history_lost_seconds
           # What keeps it firing.
           or on (job, instance, target, item) (
             backup_last_success_timestamp_seconds == 0
@@ -325,7 +336,7 @@ alerts:
         or gjallarhorn:current{alertname="BackupLost",severity="warning"}
         and on (job, instance, target, item) (
           backup_lost_total
-          and on (job, instance, target, item) backup_last_success_timestamp_seconds
+          and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)
         )
   BackupMissing:
     set: essential
@@ -404,7 +415,7 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          time() - (backup_last_success_timestamp_seconds > 0)
+          time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0)
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
           unless on (job, instance, target, item) backup_paused == 1
           # What keeps it firing.
@@ -2410,8 +2421,44 @@ alerts:
     rules:
     - severity: critical
       wait: 300
+      observed: |-
+        label_join(
+          # The fault.
+          up{job=~".*gjallarhorn-router.*"} == 0
+          or on (job, instance) (
+            1 - gjallarhorn_router_delivery_up == 1
+            unless on (job, instance) (gjallarhorn_router_partner_up == 1 and on () gjallarhorn_router_delivery_up == 1)
+            unless on () ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}
+          )
+          # What keeps it firing.
+          or on (job, instance) (1 - gjallarhorn_router_delivery_up == 1)
+          and on (job, instance) (gjallarhorn:held{alertname="RouterDown",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="RouterDown",severity="critical"} and on (alert_id) (gjallarhorn:alert:open{alertname="RouterDown",severity="critical"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="RouterDown",severity="critical"}
+        and on (job, instance) (up{job=~".*gjallarhorn-router.*"})
     - severity: warning
       wait: 300
+  RouterHeartbeatFailing:
+    set: essential
+    file: watching
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 3600
+      observed: |-
+        label_join(
+          # The fault.
+          gjallarhorn_router_heartbeat_up == 0 unless on () ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}
+          # What keeps it firing.
+          or on (job, instance) (gjallarhorn_router_heartbeat_up == 0)
+          and on (job, instance) (gjallarhorn:held{alertname="RouterHeartbeatFailing"} >= <<for_seconds>> or gjallarhorn:held{alertname="RouterHeartbeatFailing"} and on (alert_id) (gjallarhorn:alert:open{alertname="RouterHeartbeatFailing"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="RouterHeartbeatFailing"}
+        and on (job, instance) (gjallarhorn_router_heartbeat_up)
   RouterJournalDown:
     set: essential
     file: watching

@@ -81,7 +81,7 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        time() - (backup_last_success_timestamp_seconds > 0)
+        time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0)
         and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
         unless on (job, instance, target, item) backup_paused == 1
         # What keeps it firing.
@@ -350,7 +350,8 @@ groups:
       label_join(
         # The fault.
         increase(backup_lost_total[1d]) > 0
-        and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
+        and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
+        unless on (job, instance, target, item) backup_history_lost_seconds
         # What keeps it firing.
         or on (job, instance, target, item) (
           backup_last_success_timestamp_seconds == 0
@@ -363,11 +364,27 @@ groups:
       or gjallarhorn:current{alertname="BackupLost",severity="warning"}
       and on (job, instance, target, item) (
         backup_lost_total
-        and on (job, instance, target, item) backup_last_success_timestamp_seconds
+        and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)
       )
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupLost
+      severity: warning
+
+  # BackupHistoryLost, from rules/source/essential/backup.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        backup_history_lost_seconds > 0,
+        "alert_id", "/", "job", "instance", "target", "item"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="BackupHistoryLost"}
+      and on (job, instance, target, item) (backup_lost_total)
+    labels:
+      alert_group: gjallarhorn-backup
+      alertname: BackupHistoryLost
       severity: warning
 
   # BackupUnreadable, from rules/source/essential/backup.yaml
@@ -381,7 +398,12 @@ groups:
             or
             (
               gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"} == 1
-              unless on (job, instance, source, item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+              unless on (job, instance, source, item) (
+                gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+                unless on (job, instance, item) label_replace(
+                  group by (job, instance, target) (backup_not_known_timestamp_seconds), "item", "$1", "target", "(.*)"
+                )
+              )
               unless on (job, instance, item) label_replace(
                 group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), "item", "$1", "target", "(.*)"
               )
@@ -438,7 +460,7 @@ groups:
     expr: |-
       gjallarhorn:current{alertname=~"BackupsLeftOut"}
         and on (job, instance) gjallarhorn_build_info
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupHistoryLost|BackupUnreadable|BackupStoreUnavailable"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, target) backup_target_info
         unless on (job, instance) gjallarhorn:term:left_out
@@ -451,14 +473,18 @@ groups:
         and on (job, instance, target) backup_store_available
       or gjallarhorn:current{alertname=~"BackupPartMissing"}
         and on (job, instance, target) gjallarhorn:term:read
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupHistoryLost"}
+        and on (job, instance, target) gjallarhorn:term:read
+        unless on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)
       or gjallarhorn:current{alertname=~"BackupShrunk"}
         and on (job, instance, target) gjallarhorn:term:read
         unless on (job, instance, target, item) (backup_usual_files or backup_usual_size_bytes)
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}
-        and on (job, instance, target) gjallarhorn:term:read
-        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}
+      or gjallarhorn:current{alertname=~"BackupOverdue"}
+        and on (job, instance, target, item) (backup_not_known_timestamp_seconds and backup_deadline_timestamp_seconds >= time())
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupHistoryLost"}
         and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+      or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}
+        and on (job, instance, target, item) backup_not_known_timestamp_seconds
       or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}
         and on (job, instance, target, item) backup_paused == 1
       or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}
@@ -640,6 +666,8 @@ groups:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.
+        {{- else if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="runs"}[1h])` $labels.instance $labels.target) -}}
+        Its job must report, through "gjallarhorn-exporter run" or a ping. See the line to change on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter check`.
         {{- else -}}
         Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
       condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
@@ -652,7 +680,7 @@ groups:
         {{ $labels.target }}: {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         no snapshot{{ with $labels.item }} of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ end }}, expected for {{ template "span" $value }}. Does the job include it?
         {{- else -}}
-        {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago. Start it by hand{{ end }}
+        {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago. {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="runs"}[1h])` $labels.instance $labels.target) }}Does its job report?{{ else }}Start it by hand{{ end }}{{ end }}
 
   # BackupEmpty, from rules/source/essential/backup.yaml
   - alert: BackupEmpty
@@ -664,8 +692,8 @@ groups:
     annotations:
       action: |-
         {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
-        {{ if $files }}Read the log of the job that writes the files, such as the dump of a database.
-        {{- else }}Look whether the folder that is backed up is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older backups until then.
+        {{ if $files }}Read the log of the job that writes the files on {{ stripPort $labels.instance }}, such as the dump of a database.
+        {{- else }}Look whether the folder that is backed up to or from {{ stripPort $labels.instance }} is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older backups until then.
       condition: backup_last_files == 0 or backup_last_size_bytes == 0
       description: The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete the last good one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -689,7 +717,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Read the log of the backup job for the first error, and start it again.
+      action: 'See why on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again.'
       condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
@@ -700,11 +728,12 @@ groups:
       summary: |-
         {{ define "span" }}{{ query (printf `floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)` . . .) | first | value }} {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
-        {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ end }} {{ with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part") }}lacks {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
+        {{ $labels.target }}: last backup {{ with $labels.item }}of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ else }}on {{ stripPort $labels.instance }}{{ end }} {{ with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part") }}lacks {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
         {{- else }}{{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
+        {{- range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q} > 0` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}
         {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
         , the last good one is {{ template "span" (. | first | value) }} old
-        {{- else }}. Read the log of its job{{ end }}{{ end }}
+        {{- end }}{{ end }}
 
   # BackupShrunk, from rules/source/essential/backup.yaml
   - alert: BackupShrunk
@@ -753,13 +782,15 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: Read the log of the verification. Make a new backup on another disk before you repair anything.
+      action: 'See why on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter explain backup`. Make a new backup on another disk before you repair anything.'
       condition: backup_verify_failed_timestamp_seconds > 0
       description: The stored data is damaged, or the verification itself did not work.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: failed verification alert cleared'
       runbook_url: /runbooks/BackupVerifyFailed
-      summary: '{{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job'
+      summary: |-
+        {{ $labels.target }}: verification FAILED on {{ stripPort $labels.instance }}
+        {{- range query (printf `backup_verify_exit_code{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}, some backups may not restore
 
   # BackupDamaged, from rules/source/essential/backup.yaml
   - alert: BackupDamaged
@@ -897,6 +928,24 @@ groups:
         {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
         , the last good one is {{ template "span" (. | first | value) }} old{{ end }}
 
+  # BackupHistoryLost, from rules/source/essential/backup.yaml
+  - alert: BackupHistoryLost
+    expr: gjallarhorn:alert:value{alertname="BackupHistoryLost"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Stop clean-up jobs (`prune`, `forget`), then see on {{ stripPort $labels.instance }} whether the backup disk is mounted, and who deleted them. If you did it on purpose, set `usual-since` of the target.
+      condition: backup_history_lost_seconds > 0
+      description: A file that was deleted or damaged before the newest backups cannot be restored from them.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupHistoryLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}lost history alert cleared'
+      runbook_url: /runbooks/BackupHistoryLost
+      summary: |-
+        {{ define "span" }}{{ query (printf `floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)` . . .) | first | value }} {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
+        {{ $labels.target }}: {{ template "span" $value }} of backups{{ with $labels.item }} of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ end }} are GONE, only the newest are left
+
   # BackupUnreadable, from rules/source/essential/backup.yaml
   - alert: BackupUnreadable
     expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted >= 3600
@@ -907,7 +956,7 @@ groups:
     annotations:
       action: 'See the reason and the command that helps on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.'
       condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
-      description: The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due, it counts as overdue.
+      description: The backups of {{ $labels.target }} are not known, and may be fine. If no new one is seen in time, it counts as overdue.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ or $labels.target "pings" }}: unreadable backups alert cleared'
       runbook_url: /runbooks/BackupUnreadable

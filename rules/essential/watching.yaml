@@ -556,9 +556,11 @@ groups:
         {{ if gt (len $hosts) 1 -}}
         home: {{ len $hosts }} hosts are not responding (
         {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
-        ). Check power and network
+        ). Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        network and allow-from{{ else }}power and network{{ end }}
         {{- else if $labels.instance -}}
-        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
+        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        its service and allow-from{{ else }}power and network{{ end }}
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
         {{- end }}
@@ -590,9 +592,11 @@ groups:
         {{ if gt (len $hosts) 1 -}}
         home: {{ len $hosts }} hosts are not responding (
         {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
-        ). Check power and network
+        ). Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        network and allow-from{{ else }}power and network{{ end }}
         {{- else if $labels.instance -}}
-        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
+        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        its service and allow-from{{ else }}power and network{{ end }}
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
         {{- end }}
@@ -851,7 +855,15 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        up{job=~".*gjallarhorn-router.*"} == 0,
+        up{job=~".*gjallarhorn-router.*"} == 0
+        or on (job, instance) (
+          1 - gjallarhorn_router_delivery_up == 1
+          unless on (job, instance) (gjallarhorn_router_partner_up == 1 and on () gjallarhorn_router_delivery_up == 1)
+          unless on () ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}
+        )
+        # What keeps it firing.
+        or on (job, instance) (1 - gjallarhorn_router_delivery_up == 1)
+        and on (job, instance) gjallarhorn:held{alertname="RouterDown",severity="critical"} >= 300,
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -910,6 +922,25 @@ groups:
       alertname: RouterTargetDown
       severity: warning
 
+  # RouterHeartbeatFailing, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        gjallarhorn_router_heartbeat_up == 0 unless on () ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}
+        # What keeps it firing.
+        or on (job, instance) (gjallarhorn_router_heartbeat_up == 0)
+        and on (job, instance) gjallarhorn:held{alertname="RouterHeartbeatFailing"} >= 3600,
+        "alert_id", "/", "job", "instance"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="RouterHeartbeatFailing"}
+      and on (job, instance) (gjallarhorn_router_heartbeat_up)
+    labels:
+      alert_group: gjallarhorn-router
+      alertname: RouterHeartbeatFailing
+      severity: warning
+
   # RouterJournalDown, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -955,7 +986,9 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}
+      gjallarhorn:current{alertname=~"RouterHeartbeatFailing"}
+        and on (job, instance) (gjallarhorn_router_journal_up unless on (job, instance) gjallarhorn_router_heartbeat_up)
+      or gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}
         and on (job, instance) gjallarhorn_router_journal_up
         unless on (job, instance, target) gjallarhorn_router_target_up
     labels:
@@ -1102,12 +1135,12 @@ groups:
       severity: critical
     annotations:
       action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then `sudo journalctl -u gjallarhorn-router -n 50`.'
-      condition: up{job=~".*gjallarhorn-router.*"} == 0
-      description: While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct its scrape job.
+      condition: up{job=~".*gjallarhorn-router.*"} == 0 or gjallarhorn_router_delivery_up == 0
+      description: While the router is down or no target takes its messages, nobody is notified. If the router itself has sent this, correct its scrape job.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: router down alert cleared'
       runbook_url: /runbooks/RouterDown
-      summary: '{{ stripPort $labels.instance }}: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs'
+      summary: '{{ stripPort $labels.instance }}: {{ if eq $value 1.0 }}no target takes the alert router''s messages, alerts are missing. Read its log{{ else }}Prometheus cannot reach the alert router, alerts may be missing. Check that it runs{{ end }}'
 
   # RouterDown, from rules/source/essential/watching.yaml
   - alert: RouterDown
@@ -1151,11 +1184,27 @@ groups:
     annotations:
       action: 'See the reason: `sudo journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it: `sudo gjallarhorn-router send-test`.'
       condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
-      description: '{{ $labels.target }} rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is wrong. No alert gets there until this is fixed.'
+      description: '{{ $labels.target }} rejects messages: the webhook was deleted, the password is wrong, or the account is blocked. Its alerts wait until this is fixed.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ $labels.target }}, rejected messages alert cleared'
       runbook_url: /runbooks/RouterTargetDown
       summary: '{{ stripPort $labels.instance }}: {{ $labels.target }} rejects all messages. Check its webhook address or password'
+
+  # RouterHeartbeatFailing, from rules/source/essential/watching.yaml
+  - alert: RouterHeartbeatFailing
+    expr: gjallarhorn:alert:value{alertname="RouterHeartbeatFailing"} and gjallarhorn:alert:lasted >= 3600
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See the reason: `sudo gjallarhorn-router check`.'
+      condition: gjallarhorn_router_heartbeat_up == 0
+      description: The service outside your house may not tell you when the router or the power fails.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterHeartbeatFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: heartbeat alert cleared'
+      runbook_url: /runbooks/RouterHeartbeatFailing
+      summary: '{{ stripPort $labels.instance }}: the alert router''s heartbeat does not arrive. Check its URL'
 
   # RouterJournalDown, from rules/source/essential/watching.yaml
   - alert: RouterJournalDown

@@ -6,7 +6,7 @@ groups:
   # BackupOverdue, from rules/source/essential/backup.yaml
   - alert: BackupOverdue
     expr: |-
-      time() - (backup_last_success_timestamp_seconds > 0)
+      time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0)
       and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
       unless on (job, instance, target, item) backup_paused == 1
     for: 1h
@@ -60,6 +60,8 @@ groups:
       action: |-
         {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.
+        {{- else if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="runs"}[1h])` $labels.instance $labels.target) -}}
+        Its job must report, through "gjallarhorn-exporter run" or a ping. See the line to change on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter check`.
         {{- else -}}
         Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
       description: This backup is in the exporter's configuration, and not one good copy of it was found.
@@ -70,7 +72,7 @@ groups:
         {{ $labels.target }}: {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         no snapshot{{ with $labels.item }} of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ end }}, expected for {{ template "span" $value }}. Does the job include it?
         {{- else -}}
-        {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago. Start it by hand{{ end }}
+        {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago. {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="runs"}[1h])` $labels.instance $labels.target) }}Does its job report?{{ else }}Start it by hand{{ end }}{{ end }}
 
   # BackupEmpty, from rules/source/essential/backup.yaml
   - alert: BackupEmpty
@@ -82,8 +84,8 @@ groups:
     annotations:
       action: |-
         {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
-        {{ if $files }}Read the log of the job that writes the files, such as the dump of a database.
-        {{- else }}Look whether the folder that is backed up is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older backups until then.
+        {{ if $files }}Read the log of the job that writes the files on {{ stripPort $labels.instance }}, such as the dump of a database.
+        {{- else }}Look whether the folder that is backed up to or from {{ stripPort $labels.instance }} is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older backups until then.
       description: The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete the last good one.
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}empty backup alert cleared'
       runbook_url: /runbooks/BackupEmpty
@@ -104,7 +106,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Read the log of the backup job for the first error, and start it again.
+      action: 'See why on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again.'
       description: |-
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
         {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }} Older ones are not affected.{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
@@ -113,11 +115,12 @@ groups:
       summary: |-
         {{ define "span" }}{{ query (printf `floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)` . . .) | first | value }} {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
-        {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ end }} {{ with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part") }}lacks {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
+        {{ $labels.target }}: last backup {{ with $labels.item }}of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ else }}on {{ stripPort $labels.instance }}{{ end }} {{ with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part") }}lacks {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
         {{- else }}{{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
+        {{- range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q} > 0` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}
         {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
         , the last good one is {{ template "span" (. | first | value) }} old
-        {{- else }}. Read the log of its job{{ end }}{{ end }}
+        {{- end }}{{ end }}
 
   # BackupShrunk, from rules/source/essential/backup.yaml
   - alert: BackupShrunk
@@ -161,11 +164,13 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Read the log of the verification. Make a new backup on another disk before you repair anything.
+      action: 'See why on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter explain backup`. Make a new backup on another disk before you repair anything.'
       description: The stored data is damaged, or the verification itself did not work.
       over: '{{ $labels.target }}: failed verification alert cleared'
       runbook_url: /runbooks/BackupVerifyFailed
-      summary: '{{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job'
+      summary: |-
+        {{ $labels.target }}: verification FAILED on {{ stripPort $labels.instance }}
+        {{- range query (printf `backup_verify_exit_code{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}, some backups may not restore
 
   # BackupDamaged, from rules/source/essential/backup.yaml
   - alert: BackupDamaged
@@ -279,7 +284,8 @@ groups:
   - alert: BackupLost
     expr: |-
       increase(backup_lost_total[1d]) > 0
-      and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
+      and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
+      unless on (job, instance, target, item) backup_history_lost_seconds
     for: 5m
     labels:
       severity: warning
@@ -296,6 +302,21 @@ groups:
         {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
         , the last good one is {{ template "span" (. | first | value) }} old{{ end }}
 
+  # BackupHistoryLost, from rules/source/essential/backup.yaml
+  - alert: BackupHistoryLost
+    expr: backup_history_lost_seconds > 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: Stop clean-up jobs (`prune`, `forget`), then see on {{ stripPort $labels.instance }} whether the backup disk is mounted, and who deleted them. If you did it on purpose, set `usual-since` of the target.
+      description: A file that was deleted or damaged before the newest backups cannot be restored from them.
+      over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}lost history alert cleared'
+      runbook_url: /runbooks/BackupHistoryLost
+      summary: |-
+        {{ define "span" }}{{ query (printf `floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)` . . .) | first | value }} {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
+        {{ $labels.target }}: {{ template "span" $value }} of backups{{ with $labels.item }} of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ end }} are GONE, only the newest are left
+
   # BackupUnreadable, from rules/source/essential/backup.yaml
   - alert: BackupUnreadable
     expr: |-
@@ -305,7 +326,12 @@ groups:
           or
           (
             gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"} == 1
-            unless on (job, instance, source, item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+            unless on (job, instance, source, item) (
+              gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+              unless on (job, instance, item) label_replace(
+                group by (job, instance, target) (backup_not_known_timestamp_seconds), "item", "$1", "target", "(.*)"
+              )
+            )
             unless on (job, instance, item) label_replace(
               group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), "item", "$1", "target", "(.*)"
             )
@@ -318,7 +344,7 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason and the command that helps on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.'
-      description: The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due, it counts as overdue.
+      description: The backups of {{ $labels.target }} are not known, and may be fine. If no new one is seen in time, it counts as overdue.
       over: '{{ or $labels.target "pings" }}: unreadable backups alert cleared'
       runbook_url: /runbooks/BackupUnreadable
       summary: |-

@@ -14,13 +14,13 @@ groups:
       severity: warning
     annotations:
       action: 'Check the power supply and the cable first. Then read how the last run ended: `sudo journalctl -b -1 -n 50`.'
-      description: A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
+      description: A weak power supply, a failing disk, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
       over: '{{ stripPort $labels.instance }}: repeated reboots alert cleared'
       runbook_url: /runbooks/HostRebootLoop
       summary: |-
         {{ stripPort $labels.instance }}: rebooted {{ $value }} times {{ if query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"} == 1` $labels.instance) -}}
         in six hours, last by a voltage drop. Check its power supply
-        {{- else }}within an hour. Check its power supply, then its log{{ end }}
+        {{- else }}within an hour. Check its power supply and its disk{{ end }}
 
   # HostRebooted, from rules/source/essential/host-health.yaml
   - alert: HostRebooted

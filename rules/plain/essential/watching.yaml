@@ -34,9 +34,11 @@ groups:
         {{ if gt (len $hosts) 1 -}}
         home: {{ len $hosts }} hosts are not responding (
         {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
-        ). Check power and network
+        ). Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        network and allow-from{{ else }}power and network{{ end }}
         {{- else if $labels.instance -}}
-        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
+        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        its service and allow-from{{ else }}power and network{{ end }}
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
         {{- end }}
@@ -80,9 +82,11 @@ groups:
         {{ if gt (len $hosts) 1 -}}
         home: {{ len $hosts }} hosts are not responding (
         {{- range $at, $one := $hosts }}{{ if lt $at 5 }}{{ if $at }}, {{ end }}{{ reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host }}{{ else if eq $at 5 }}, …{{ end }}{{ end -}}
-        ). Check power and network
+        ). Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        network and allow-from{{ else }}power and network{{ end }}
         {{- else if $labels.instance -}}
-        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
+        {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check {{ if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m]) < 1` $labels.job $labels.instance) -}}
+        its service and allow-from{{ else }}power and network{{ end }}
         {{- else -}}
         prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
         {{- end }}
@@ -315,16 +319,22 @@ groups:
 
   # RouterDown, from rules/source/essential/watching.yaml
   - alert: RouterDown
-    expr: up{job=~".*gjallarhorn-router.*"} == 0
+    expr: |-
+      up{job=~".*gjallarhorn-router.*"} == 0
+      or on (job, instance) (
+        1 - gjallarhorn_router_delivery_up == 1
+        unless on (job, instance) (gjallarhorn_router_partner_up == 1 and on () gjallarhorn_router_delivery_up == 1)
+        unless on () ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}
+      )
     for: 5m
     labels:
       severity: critical
     annotations:
       action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then `sudo journalctl -u gjallarhorn-router -n 50`.'
-      description: While the router is down, Alertmanager keeps retrying, and nobody is notified. If the router itself has sent this, correct its scrape job.
+      description: While the router is down or no target takes its messages, nobody is notified. If the router itself has sent this, correct its scrape job.
       over: '{{ stripPort $labels.instance }}: router down alert cleared'
       runbook_url: /runbooks/RouterDown
-      summary: '{{ stripPort $labels.instance }}: Prometheus cannot reach the alert router, alerts may be missing. Check that it runs'
+      summary: '{{ stripPort $labels.instance }}: {{ if eq $value 1.0 }}no target takes the alert router''s messages, alerts are missing. Read its log{{ else }}Prometheus cannot reach the alert router, alerts may be missing. Check that it runs{{ end }}'
 
   # RouterDown, from rules/source/essential/watching.yaml
   - alert: RouterDown
@@ -360,10 +370,23 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason: `sudo journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it: `sudo gjallarhorn-router send-test`.'
-      description: '{{ $labels.target }} rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is wrong. No alert gets there until this is fixed.'
+      description: '{{ $labels.target }} rejects messages: the webhook was deleted, the password is wrong, or the account is blocked. Its alerts wait until this is fixed.'
       over: '{{ stripPort $labels.instance }}: {{ $labels.target }}, rejected messages alert cleared'
       runbook_url: /runbooks/RouterTargetDown
       summary: '{{ stripPort $labels.instance }}: {{ $labels.target }} rejects all messages. Check its webhook address or password'
+
+  # RouterHeartbeatFailing, from rules/source/essential/watching.yaml
+  - alert: RouterHeartbeatFailing
+    expr: gjallarhorn_router_heartbeat_up == 0 unless on () ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      action: 'See the reason: `sudo gjallarhorn-router check`.'
+      description: The service outside your house may not tell you when the router or the power fails.
+      over: '{{ stripPort $labels.instance }}: heartbeat alert cleared'
+      runbook_url: /runbooks/RouterHeartbeatFailing
+      summary: '{{ stripPort $labels.instance }}: the alert router''s heartbeat does not arrive. Check its URL'
 
   # RouterJournalDown, from rules/source/essential/watching.yaml
   - alert: RouterJournalDown

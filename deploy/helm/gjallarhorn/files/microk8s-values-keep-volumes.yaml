@@ -75,7 +75,7 @@ alertmanager:
     route:
       receiver: gjallarhorn
       group_by: [alertname, instance, cluster]
-      group_wait: 10s
+      group_wait: 1s
       group_interval: 1m
       repeat_interval: 4h
       routes:
@@ -88,9 +88,9 @@ alertmanager:
           - api_url_file: /etc/alertmanager/secrets/router-down/url
             send_resolved: true
             # Discord shows only this name on a lock screen.
-            username: '{{ if eq .Status "firing" }}🔴 Alert router does not answer, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
-            title: '{{ if eq .Status "firing" }}🔴 Prometheus does not see the alert router. Look at its pod{{ else }}⚪ Router down alert has ended{{ end }}'
-            title_link: ''
+            username: '{{ if eq .Status "firing" }}🔴 Alert router does not deliver, alerts may be missing{{ else }}⚪ Router down alert has ended{{ end }}'
+            title: '{{ if eq .Status "firing" }}🔴 The alert router is down, or no target takes its messages. Look at its pod{{ else }}⚪ Router down alert has ended{{ end }}'
+            title_link: '{{ "" }}' # No link. The operator would drop an empty text.
             color: '{{ if eq .Status "firing" }}#d32f2f{{ else }}#757575{{ end }}'
             text: '`kubectl get pods -A -o wide -l app.kubernetes.io/component=router`'
       - name: gjallarhorn

@@ -2156,7 +2156,7 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          label_join(up{job=~".*gjallarhorn-router.*"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-router.*"})
+          label_join(up{job=~".*gjallarhorn-router.*"}==0 or on(job,instance)(1-gjallarhorn_router_delivery_up==1 unless on(job,instance)(gjallarhorn_router_partner_up==1 and on()gjallarhorn_router_delivery_up==1)unless on()ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"})or on(job,instance)(1-gjallarhorn_router_delivery_up==1)and on(job,instance)gjallarhorn:held{alertname="RouterDown",severity="critical"}>=300,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-router.*"})
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDown
@@ -2184,6 +2184,13 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
+          label_join(gjallarhorn_router_heartbeat_up==0 unless on()ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}or on(job,instance)(gjallarhorn_router_heartbeat_up==0)and on(job,instance)gjallarhorn:held{alertname="RouterHeartbeatFailing"}>=3600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterHeartbeatFailing"}and on(job,instance)(gjallarhorn_router_heartbeat_up)
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterHeartbeatFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
           label_join(min by(job,instance)(gjallarhorn_router_journal_up)==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterJournalDown"}and on(job,instance)(gjallarhorn_router_journal_up)
         labels:
           alert_group: gjallarhorn-router
@@ -2198,7 +2205,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and on(job,instance)gjallarhorn_router_journal_up unless on(job,instance,target)gjallarhorn_router_target_up
+          gjallarhorn:current{alertname=~"RouterHeartbeatFailing"}and on(job,instance)(gjallarhorn_router_journal_up unless on(job,instance)gjallarhorn_router_heartbeat_up)or gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and on(job,instance)gjallarhorn_router_journal_up unless on(job,instance,target)gjallarhorn_router_target_up
         labels:
           alert_group: gjallarhorn-router
           alert_state: removed
@@ -2311,8 +2318,8 @@ spec:
           action: 'Check the power supply and the cable first. Then read how the last run
             ended: `sudo journalctl -b -1 -n 50`.'
           condition: resets(host_boot_age_seconds[1h]) >= 3
-          description: A weak power supply, a watchdog or a kernel panic restarts this host.
-            Each time it can damage its disk.
+          description: A weak power supply, a failing disk, a watchdog or a kernel panic
+            restarts this host. Each time it can damage its disk.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -2320,7 +2327,7 @@ spec:
           runbook_url: /runbooks/HostRebootLoop
           summary: |-
             {{stripPort $labels.instance}}: rebooted {{$value}} times {{if
-            query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"}==1` $labels.instance)}}in six hours, last by a voltage drop. Check its power supply{{else}}within an hour. Check its power supply, then its log{{end}}
+            query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"}==1` $labels.instance)}}in six hours, last by a voltage drop. Check its power supply{{else}}within an hour. Check its power supply and its disk{{end}}
         expr: gjallarhorn:alert:value{alertname="HostRebootLoop"}
         labels:
           alert_group: ""
@@ -3346,7 +3353,7 @@ spec:
           runbook_url: /runbooks/ExporterDown
           summary: |-
             {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check power and network{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
+            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}network and allow-from{{else}}power and network{{end}}{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}its service and allow-from{{else}}power and network{{end}}{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -3373,7 +3380,7 @@ spec:
           runbook_url: /runbooks/ExporterDown
           summary: |-
             {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check power and network{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
+            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}network and allow-from{{else}}power and network{{end}}{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}its service and allow-from{{else}}power and network{{end}}{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -3626,16 +3633,18 @@ spec:
         annotations:
           action: 'On {{stripPort $labels.instance}}: `kubectl -n gjallarhorn get pods -o
             wide`, then `sudo tail /var/log/containers/gjallarhorn-router-* -n 50`.'
-          condition: up{job=~".*gjallarhorn-router.*"} == 0
-          description: While the router is down, Alertmanager keeps retrying, and nobody
+          condition: up{job=~".*gjallarhorn-router.*"} == 0 or gjallarhorn_router_delivery_up
+            == 0
+          description: While the router is down or no target takes its messages, nobody
             is notified. If the router itself has sent this, correct its scrape job.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: router down alert cleared'
           runbook_url: /runbooks/RouterDown
-          summary: '{{stripPort $labels.instance}}: Prometheus cannot reach the alert router,
-            alerts may be missing. Check that it runs'
+          summary: '{{stripPort $labels.instance}}: {{if eq $value 1.0}}no target takes
+            the alert router''s messages, alerts are missing. Read its log{{else}}Prometheus
+            cannot reach the alert router, alerts may be missing. Check that it runs{{end}}'
         expr: |
           gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -3691,9 +3700,9 @@ spec:
             50`. Fix the address or password, then test it: `kubectl -n gjallarhorn exec
             gjallarhorn-router-0 -- /gjallarhorn-router send-test`.'
           condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
-          description: '{{$labels.target}} rejects messages for a reason that retrying does
-            not fix: the webhook was deleted, or the password is wrong. No alert gets there
-            until this is fixed.'
+          description: '{{$labels.target}} rejects messages: the webhook was deleted, the
+            password is wrong, or the account is blocked. Its alerts wait until this is
+            fixed.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3704,6 +3713,26 @@ spec:
             Check its webhook address or password'
         expr: |
           gjallarhorn:alert:value{alertname="RouterTargetDown"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RouterHeartbeatFailing
+        annotations:
+          action: 'See the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0 --
+            /gjallarhorn-router check --allow-unauthenticated`.'
+          condition: gjallarhorn_router_heartbeat_up == 0
+          description: The service outside your house may not tell you when the router or
+            the power fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterHeartbeatFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: heartbeat alert cleared'
+          runbook_url: /runbooks/RouterHeartbeatFailing
+          summary: '{{stripPort $labels.instance}}: the alert router''s heartbeat does not
+            arrive. Check its URL'
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterHeartbeatFailing"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3855,7 +3884,7 @@ spec:
           (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds>0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
         record: gjallarhorn:term:told_as_missing
       - expr: |
-          label_join(time()-(backup_last_success_timestamp_seconds>0)and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)backup_paused==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0 and on(job,instance,target,item)backup_deadline_timestamp_seconds>=time())
+          label_join(time()-((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)>0)and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)backup_paused==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0 and on(job,instance,target,item)backup_deadline_timestamp_seconds>=time())
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupOverdue
@@ -3946,14 +3975,21 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)backup_last_success_timestamp_seconds>0 or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
+          label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)(backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)>0 unless on(job,instance,target,item)backup_history_lost_seconds or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)(backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds>0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
+          label_join(backup_history_lost_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupHistoryLost"}and on(job,instance,target,item)(backup_lost_total)
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupHistoryLost
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)(gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_not_known_timestamp_seconds),"item","$1","target","(.*)"))unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds>0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupUnreadable
@@ -3974,7 +4010,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots>0)or gjallarhorn:current{alertname=~"BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="off"}or backup_target_info{method="file-time"})or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
+          gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupHistoryLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots>0)or gjallarhorn:current{alertname=~"BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="off"}or backup_target_info{method="file-time"})or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupHistoryLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue"}and on(job,instance,target,item)(backup_not_known_timestamp_seconds and backup_deadline_timestamp_seconds>=time())or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupHistoryLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)backup_not_known_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
         labels:
           alert_group: gjallarhorn-backup
           alert_state: removed
@@ -4425,7 +4461,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Add the dataset to the job that makes or sends the snapshots. If it needs none, the runbook says how to mark it.{{else if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="runs"}[1h])` $labels.instance $labels.target)}}Its job must report, through "gjallarhorn-exporter run" or a ping. See the line to change on {{stripPort $labels.instance}}: `sudo tail /var/log/containers/gjallarhorn-* -n 20`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
           condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds
             < time()
           description: This backup is in the exporter's configuration, and not one good
@@ -4438,7 +4474,7 @@ spec:
           runbook_url: /runbooks/BackupNeverSucceeded
           summary: |-
             {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
-            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}no snapshot{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}no snapshot{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="runs"}[1h])` $labels.instance $labels.target)}}Does its job report?{{else}}Start it by hand{{end}}{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="BackupNeverSucceeded"}and gjallarhorn:alert:lasted>=3600
         labels:
@@ -4449,7 +4485,7 @@ spec:
         annotations:
           action: |-
             {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{if
-            $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
+            $files}}Read the log of the job that writes the files on {{stripPort $labels.instance}}, such as the dump of a database.{{else}}Look whether the folder that is backed up to or from {{stripPort $labels.instance}} is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
           condition: backup_last_files == 0 or backup_last_size_bytes == 0
           description: The backup tool reported success, but the newest backup has nothing
             to restore. Clean-up jobs may soon delete the last good one.
@@ -4469,7 +4505,8 @@ spec:
           severity: critical
       - alert: BackupIncomplete
         annotations:
-          action: Read the log of the backup job for the first error, and start it again.
+          action: 'See why on {{stripPort $labels.instance}}: `sudo curl localhost:19134/explain/backup`.
+            Correct that, and start the backup again.'
           condition: backup_last_result{result=~"partial|failed"} == 1
           description: |-
             {{$result:=$labels.result}}{{range
@@ -4482,7 +4519,7 @@ spec:
           runbook_url: /runbooks/BackupIncomplete
           summary: |-
             {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
-            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup {{with $labels.item}}of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{else}}on {{stripPort $labels.instance}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q}>0` $labels.instance $labels.target $labels.item)}} (exit code {{.Value}}){{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="BackupIncomplete"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -4538,8 +4575,8 @@ spec:
           severity: warning
       - alert: BackupVerifyFailed
         annotations:
-          action: Read the log of the verification. Make a new backup on another disk before
-            you repair anything.
+          action: 'See why on {{stripPort $labels.instance}}: `sudo curl localhost:19134/explain/backup`.
+            Make a new backup on another disk before you repair anything.'
           condition: backup_verify_failed_timestamp_seconds > 0
           description: The stored data is damaged, or the verification itself did not work.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})`
@@ -4547,8 +4584,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: failed verification alert cleared'
           runbook_url: /runbooks/BackupVerifyFailed
-          summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable.
-            Read the log of its job'
+          summary: |-
+            {{$labels.target}}: verification FAILED on {{stripPort $labels.instance}}{{range
+            query (printf `backup_verify_exit_code{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)}} (exit code {{.Value}}){{end}}, some backups may not restore
         expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed"}
         labels:
           alert_group: ""
@@ -4709,14 +4747,36 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: BackupHistoryLost
+        annotations:
+          action: Stop clean-up jobs (`prune`, `forget`), then see on {{stripPort $labels.instance}}
+            whether the backup disk is mounted, and who deleted them. If you did it on purpose,
+            set `usual-since` of the target.
+          condition: backup_history_lost_seconds > 0
+          description: A file that was deleted or damaged before the newest backups cannot
+            be restored from them.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupHistoryLost",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
+            "$1…" .}}, {{end}}lost history alert cleared'
+          runbook_url: /runbooks/BackupHistoryLost
+          summary: |-
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
+            lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$labels.target}}: {{template "span" $value}} of backups{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} are GONE, only the newest are left
+        expr: |
+          gjallarhorn:alert:value{alertname="BackupHistoryLost"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: BackupUnreadable
         annotations:
           action: 'See the reason and the command that helps on {{stripPort $labels.instance}}:
             `curl localhost:19134/explain/backup`.'
           condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
-          description: The exporter cannot read where the backups of {{$labels.target}}
-            are. They may be fine. If this lasts until the next one is due, it counts as
-            overdue.
+          description: The backups of {{$labels.target}} are not known, and may be fine.
+            If no new one is seen in time, it counts as overdue.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'

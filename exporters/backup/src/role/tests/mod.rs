@@ -15,8 +15,8 @@ use crate::kubernetes::testing::ApiServer;
 use crate::tools::runs::parse::exit_code::Origin;
 use crate::tools::runs::parse::run::Event;
 
-mod reading;
 mod history;
+mod reading;
 mod size;
 mod states;
 mod velero;

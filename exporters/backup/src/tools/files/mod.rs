@@ -139,8 +139,11 @@ impl Config {
     /// Whether it reads the dumps in `folder` with this pattern, in which `*` is mostly a date.
     pub(crate) fn has_dumps(&self, folder: &Path, pattern: &str) -> bool {
         let has_name = |name: &DatedName| {
-            let names = ["2026-12-18", "20261218", "2026-12-18_0230"].map(|date| pattern.replace('*', date));
-            names.iter().any(|sample| name.read(sample, &jiff::tz::TimeZone::UTC).is_some())
+            let names = ["2026-12-18", "20261218", "2026-12-18_0230"]
+                .map(|date| pattern.replace('*', date));
+            names
+                .iter()
+                .any(|sample| name.read(sample, &jiff::tz::TimeZone::UTC).is_some())
         };
         match self.kind {
             Kind::Folder => self.path == folder && self.filter.name.as_ref().is_none_or(has_name),
