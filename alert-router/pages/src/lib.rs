@@ -23,6 +23,7 @@ mod preview;
 mod runbooks;
 mod site;
 mod status;
+mod verdicts;
 pub mod wall;
 mod weekly;
 
