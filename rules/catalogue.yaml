@@ -22,6 +22,7 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: async I/O is nearly used up
     rules:
     - severity: warning
       wait: 300
@@ -40,6 +41,7 @@ alerts:
     set: essential
     file: prometheus
     host_label: instance
+    tile: Alertmanager cannot send
     rules:
     - severity: warning
       wait: 900
@@ -49,6 +51,9 @@ alerts:
     set: essential
     file: microk8s
     host_label: node
+    tile: Kubernetes is down on {node}
+    placeholders:
+      NODE: node
     rules:
     - severity: warning
       wait: 300
@@ -73,6 +78,9 @@ alerts:
   AppDown:
     set: house
     file: kubernetes
+    tile: '{app} is down'
+    placeholders:
+      NAMESPACE: namespace
     rules:
     - severity: warning
       wait: 900
@@ -105,18 +113,29 @@ alerts:
   AppOutOfMemory:
     set: house
     file: kubernetes
+    tile: '{pod} ran out of RAM'
+    placeholders:
+      NAME: pod
+      NAMESPACE: namespace
     rules:
     - severity: warning
       wait: 0
   AppUpdateFailed:
     set: house
     file: kubernetes
+    tile: update of {app} has failed
+    placeholders:
+      NAMESPACE: namespace
+      deployment NAME: app
     rules:
     - severity: warning
       wait: 600
   ArgoAppStuck:
     set: house
     file: gitops
+    tile: Argo CD cannot apply {name}
+    placeholders:
+      NAME: name
     rules:
     - severity: warning
       wait: 3600
@@ -124,12 +143,14 @@ alerts:
     set: essential
     file: backup
     host_label: instance
+    tile: '{data} has lost its data'
     rules:
     - severity: warning
       wait: 0
   BackupCopiesMissing:
     set: optional
     file: backup
+    tile: '{asset} has too few copies'
     rules:
     - severity: warning
       wait: 3600
@@ -172,6 +193,11 @@ alerts:
         - day
         - d
     threshold: days
+    tile: last copy of {data} expires
+    placeholders:
+      DATASET: dataset_of_data
+      NAME: name_of_claim
+      NAMESPACE: namespace_of_claim
     rules:
     - severity: warning
       wait: 900
@@ -190,6 +216,7 @@ alerts:
     set: essential
     file: backup
     host_label: instance
+    tile: cannot list {source}
     rules:
     - severity: warning
       wait: 3600
@@ -200,6 +227,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: stored data is DAMAGED
     rules:
     - severity: warning
       wait: 1800
@@ -207,6 +235,11 @@ alerts:
     set: essential
     file: backup
     host_label: instance
+    tile: '{data} is no longer backed up'
+    placeholders:
+      DATASET: dataset_of_data
+      NAME: name_of_claim
+      NAMESPACE: namespace_of_claim
     rules:
     - severity: warning
       wait: 900
@@ -230,6 +263,16 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: last backup is EMPTY
+    graph:
+      title: Backup size
+      unit: B
+      hours: 336
+      labels:
+      - instance
+      - target
+      - item
+      value: max(backup_last_size_bytes{@})
     rules:
     - severity: critical
       wait: 0
@@ -259,6 +302,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: '{item} is no longer watched'
     rules:
     - severity: info
       wait: 0
@@ -269,6 +313,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: older backups are LOST
     rules:
     - severity: warning
       wait: 300
@@ -279,6 +324,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: last backup is dated ahead
     rules:
     - severity: warning
       wait: 300
@@ -289,6 +335,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: last backup not good
     rules:
     - severity: warning
       wait: 300
@@ -299,6 +346,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: backups are LOST
     rules:
     - severity: critical
       wait: 300
@@ -342,6 +390,11 @@ alerts:
     set: essential
     file: backup
     host_label: instance
+    tile: no backup of {data} is known
+    placeholders:
+      DATASET: dataset_of_data
+      NAME: name_of_claim
+      NAMESPACE: namespace_of_claim
     rules:
     - severity: info
       wait: 900
@@ -364,6 +417,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: none yet
     rules:
     - severity: warning
       wait: 3600
@@ -398,6 +452,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: not read back for days
     rules:
     - severity: warning
       wait: 259200
@@ -409,6 +464,7 @@ alerts:
       kind: backup
       label: target
     hint: How old a backup may be is set for its target in the exporter's configuration
+    tile: OVERDUE
     rules:
     - severity: critical
       wait: 3600
@@ -440,6 +496,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: lacks part {part}
     rules:
     - severity: warning
       wait: 0
@@ -462,6 +519,7 @@ alerts:
         - day
         - d
     threshold: days
+    tile: still paused
     rules:
     - severity: warning
       wait: 0
@@ -484,6 +542,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: may be on the data's disks
     rules:
     - severity: info
       wait: 3600
@@ -506,6 +565,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: schedule {item} was removed
     rules:
     - severity: warning
       wait: 3600
@@ -540,6 +600,17 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: last backup has shrunk
+    graph:
+      title: Backup size
+      unit: B
+      hours: 336
+      labels:
+      - instance
+      - target
+      - item
+      value: max(backup_last_size_bytes{@})
+      threshold: max(backup_usual_size_bytes{@}) * ${percent} / 100
     rules:
     - severity: warning
       wait: 0
@@ -571,6 +642,16 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: little space left
+    graph:
+      title: Free space for backups
+      unit: B
+      hours: 336
+      labels:
+      - instance
+      - target
+      value: min(backup_free_bytes{@})
+      threshold: 0.5 * max(last_over_time(backup_free_bytes{@}[1h] offset 7d))
     rules:
     - severity: warning
       wait: 21600
@@ -606,6 +687,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: a stale lock stops it
     rules:
     - severity: warning
       wait: 3600
@@ -616,6 +698,9 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: cannot use its storage {store}
+    placeholders:
+      NAME: store
     rules:
     - severity: warning
       wait: 900
@@ -626,6 +711,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: backup takes too long
     rules:
     - severity: warning
       wait: 300
@@ -636,6 +722,7 @@ alerts:
     subject:
       kind: backup
       label: item
+    tile: not known
     rules:
     - severity: warning
       wait: 3600
@@ -646,6 +733,7 @@ alerts:
     subject:
       kind: backup
       label: target
+    tile: verification FAILED
     rules:
     - severity: warning
       wait: 0
@@ -668,6 +756,9 @@ alerts:
         - day
         - d
     threshold: days
+    tile: not verified for long
+    placeholders:
+      --target NAME: target
     rules:
     - severity: warning
       wait: 0
@@ -685,6 +776,7 @@ alerts:
   BackupWatchedTwice:
     set: essential
     file: backup-upkeep
+    tile: backups are watched twice
     rules:
     - severity: info
       wait: 3600
@@ -692,6 +784,7 @@ alerts:
     set: essential
     file: backup
     host_label: instance
+    tile: too many backups to watch
     rules:
     - severity: warning
       wait: 900
@@ -699,6 +792,7 @@ alerts:
     set: house
     file: ipmi
     host_label: instance
+    tile: BMC cannot be read
     rules:
     - severity: warning
       wait: 900
@@ -719,6 +813,7 @@ alerts:
         - day
         - d
     threshold: days
+    tile: renew {file}
     rules:
     - severity: warning
       wait: 3600
@@ -752,6 +847,7 @@ alerts:
   CertMismatch:
     set: essential
     file: datastore
+    tile: nodes have different certificates
     rules:
     - severity: warning
       wait: 600
@@ -770,6 +866,10 @@ alerts:
         - sec
         - s
     threshold: seconds
+    tile: certificate {name} is not renewed
+    placeholders:
+      NAME: name
+      NAMESPACE: own_namespace
     rules:
     - severity: warning
       wait: 3600
@@ -806,6 +906,7 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: cluster's DNS fails
     rules:
     - severity: warning
       wait: 600
@@ -828,12 +929,17 @@ alerts:
     set: house
     file: watchers
     host_label: instance
+    tile: '{job} rejects its configuration'
     rules:
     - severity: warning
       wait: 600
   CronJobFailing:
     set: house
     file: kubernetes
+    tile: CronJob {cronjob} fails
+    placeholders:
+      NAMESPACE: namespace
+      cronjob/NAME: cronjob
     rules:
     - severity: warning
       wait: 21600
@@ -841,6 +947,7 @@ alerts:
     set: house
     file: disks
     host_label: instance
+    tile: '{disk}: bad sectors'
     rules:
     - severity: warning
       wait: 300
@@ -848,6 +955,9 @@ alerts:
     set: essential
     file: house
     host_label: instance
+    tile: '{filesystem} has errors'
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 0
@@ -855,12 +965,14 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    tile: '{disk}: failing'
     rules:
     - severity: warning
       wait: 300
   DnsDown:
     set: essential
     file: house
+    tile: names are not resolved
     rules:
     - severity: warning
       wait: 180
@@ -881,6 +993,7 @@ alerts:
   DomainNotTolerated:
     set: essential
     file: datastore
+    tile: too many voters in one domain
     rules:
     - severity: info
       wait: 900
@@ -899,6 +1012,7 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: dqlite uses a whole CPU
     rules:
     - severity: warning
       wait: 900
@@ -927,6 +1041,9 @@ alerts:
         suffixes:
         - errors
     threshold: errors
+    tile: memory has errors
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 0
@@ -955,6 +1072,7 @@ alerts:
     set: essential
     file: house
     host_label: instance
+    tile: memory errors go unnoticed
     rules:
     - severity: warning
       wait: 3600
@@ -962,12 +1080,16 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    tile: memory returned wrong data
+    placeholders:
+      NODE: host_name
     rules:
     - severity: critical
       wait: 0
   EtcdAlarm:
     set: essential
     file: quorum
+    tile: etcd has raised an alarm
     rules:
     - severity: critical
       wait: 60
@@ -987,6 +1109,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: exporter's configuration is wrong
     rules:
     - severity: warning
       wait: 120
@@ -994,6 +1117,9 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: no answer
+    placeholders:
+      HOST: host
     rules:
     - severity: critical
       wait: 600
@@ -1069,12 +1195,17 @@ alerts:
   FluxStuck:
     set: house
     file: gitops
+    tile: Flux cannot apply {name}
+    placeholders:
+      NAME: name
+      NAMESPACE: exported_namespace
     rules:
     - severity: warning
       wait: 1800
   GatewayDown:
     set: essential
     file: house
+    tile: gateway does not answer
     rules:
     - severity: warning
       wait: 180
@@ -1082,6 +1213,10 @@ alerts:
     set: essential
     file: quorum
     host_label: node
+    tile: member {node} is down
+    placeholders:
+      NODE: node
+      remove-node ADDRESS: address
     rules:
     - severity: warning
       wait: 720
@@ -1115,6 +1250,7 @@ alerts:
   HaNotEnabled:
     set: essential
     file: quorum
+    tile: HA is off
     rules:
     - severity: warning
       wait: 900
@@ -1142,6 +1278,7 @@ alerts:
   HaStatusLies:
     set: essential
     file: quorum
+    tile: status says HA, but a voter is down
     rules:
     - severity: warning
       wait: 600
@@ -1163,6 +1300,7 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    tile: clock is not synchronised
     rules:
     - severity: warning
       wait: 900
@@ -1199,6 +1337,16 @@ alerts:
         - percent
         - '%'
     hint: It fires if `percent` and one of the others are reached
+    tile: '{filesystem} is nearly full'
+    graph:
+      title: Free space
+      unit: B
+      hours: 168
+      labels:
+      - instance
+      - device
+      value: min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})
+      threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * (1 - ${percent} / 100), ${gibibytes} * 2^30)
     rules:
     - severity: warning
       wait: 3600
@@ -1259,6 +1407,18 @@ alerts:
         - percent
         - '%'
     hint: It fires if both are reached
+    tile: '{filesystem} is full'
+    graph:
+      title: Free space
+      unit: B
+      hours: 168
+      labels:
+      - instance
+      - device
+      value: min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})
+      threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * ${percent_free} / 100, ${gibibytes} * 2^30)
+    placeholders:
+      NODE: host_name
     rules:
     - severity: critical
       wait: 300
@@ -1300,6 +1460,9 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    tile: '{filesystem} cannot be used'
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 120
@@ -1307,6 +1470,9 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    tile: '{filesystem} is read-only'
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 300
@@ -1325,6 +1491,7 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: '{filesystem} has too many files'
     rules:
     - severity: warning
       wait: 1800
@@ -1350,6 +1517,7 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    tile: network link {device} is slow
     rules:
     - severity: warning
       wait: 900
@@ -1378,6 +1546,7 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    tile: a program hit its RAM limit
     rules:
     - severity: info
       wait: 120
@@ -1396,6 +1565,7 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: RAM low
     rules:
     - severity: warning
       wait: 900
@@ -1420,6 +1590,7 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    tile: ran out of RAM
     rules:
     - severity: warning
       wait: 120
@@ -1437,6 +1608,7 @@ alerts:
         suffixes:
         - reboots
     threshold: reboots
+    tile: reboots again and again
     rules:
     - severity: warning
       wait: 0
@@ -1463,6 +1635,7 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    tile: has rebooted
     rules:
     - severity: info
       wait: 60
@@ -1482,6 +1655,16 @@ alerts:
         - °c
         - c
         - °
+    tile: too hot
+    graph:
+      title: Temperature
+      unit: °C
+      hours: 6
+      labels:
+      - instance
+      - chip
+      value: max(node_hwmon_temp_celsius{@} and (node_hwmon_temp_crit_celsius{@} > 40) < 130)
+      threshold: min((node_hwmon_temp_crit_celsius{@} > 40) < 130) - ${degrees_below}
     rules:
     - severity: warning
       wait: 600
@@ -1519,6 +1702,9 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    tile: '{name} has failed'
+    placeholders:
+      UNIT: name
     rules:
     - severity: warning
       wait: 600
@@ -1547,6 +1733,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: another machine has its address
     rules:
     - severity: warning
       wait: 1200
@@ -1554,12 +1741,16 @@ alerts:
     set: essential
     file: datastore
     host_label: instance
+    tile: dqlite may not start again
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 600
   InternetDown:
     set: essential
     file: house
+    tile: no internet
     rules:
     - severity: warning
       wait: 300
@@ -1586,6 +1777,11 @@ alerts:
     set: house
     file: kubernetes
     host_label: instance
+    tile: Kubernetes has lost it
+    placeholders:
+      HOST: host
+      NODE: instance
+      node NAME: instance
     rules:
     - severity: warning
       wait: 600
@@ -1593,6 +1789,7 @@ alerts:
     set: essential
     file: microk8s
     host_label: node
+    tile: is drained, pods wait for it
     rules:
     - severity: warning
       wait: 720
@@ -1616,12 +1813,14 @@ alerts:
     set: house
     file: kubernetes
     host_label: instance
+    tile: Kubernetes stops its pods
     rules:
     - severity: warning
       wait: 600
   KubernetesDown:
     set: essential
     file: microk8s
+    tile: Kubernetes is down
     rules:
     - severity: critical
       wait: 300
@@ -1655,6 +1854,7 @@ alerts:
         suffixes:
         - elections
     threshold: elections
+    tile: leader changes often
     rules:
     - severity: warning
       wait: 0
@@ -1677,12 +1877,14 @@ alerts:
   MainsLost:
     set: essential
     file: house
+    tile: power cut
     rules:
     - severity: critical
       wait: 30
   MinioDriveOffline:
     set: house
     file: stores
+    tile: MinIO has lost a drive
     rules:
     - severity: warning
       wait: 300
@@ -1700,6 +1902,15 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: MinIO is nearly full
+    graph:
+      title: Free space
+      unit: '%'
+      hours: 168
+      labels:
+      - job
+      value: 100 * max(minio_cluster_capacity_usable_free_bytes{@} / minio_cluster_capacity_usable_total_bytes{@} or minio_cluster_health_capacity_usable_free_bytes{@} / minio_cluster_health_capacity_usable_total_bytes{@})
+      threshold: ${percent}
     rules:
     - severity: warning
       wait: 1800
@@ -1734,6 +1945,7 @@ alerts:
     set: essential
     file: node
     host_label: instance
+    tile: has another name in the cluster
     rules:
     - severity: warning
       wait: 900
@@ -1741,6 +1953,9 @@ alerts:
     set: essential
     file: microk8s
     host_label: node
+    tile: '{node} is no working member'
+    placeholders:
+      NODE: node
     rules:
     - severity: warning
       wait: 1800
@@ -1764,6 +1979,7 @@ alerts:
   NodeMachineIdDuplicate:
     set: essential
     file: node
+    tile: hosts share a machine-id
     rules:
     - severity: warning
       wait: 900
@@ -1771,6 +1987,9 @@ alerts:
     set: essential
     file: node
     host_label: instance
+    tile: memory cgroup is off
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 900
@@ -1778,6 +1997,9 @@ alerts:
     set: optional
     file: node
     host_label: instance
+    tile: is not set up for Kubernetes
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 900
@@ -1785,6 +2007,9 @@ alerts:
     set: essential
     file: microk8s
     host_label: node
+    tile: Node {node} is not ready
+    placeholders:
+      NODE: node
     rules:
     - severity: warning
       wait: 720
@@ -1811,6 +2036,9 @@ alerts:
     set: essential
     file: microk8s
     host_label: node
+    tile: '{node} has a wrong role label'
+    placeholders:
+      NODE: node
     rules:
     - severity: warning
       wait: 1800
@@ -1818,6 +2046,7 @@ alerts:
     set: essential
     file: node
     host_label: instance
+    tile: swap is on
     rules:
     - severity: warning
       wait: 60
@@ -1843,6 +2072,7 @@ alerts:
     set: essential
     file: node
     host_label: instance
+    tile: swap returns after a reboot
     rules:
     - severity: info
       wait: 3600
@@ -1850,6 +2080,9 @@ alerts:
     set: essential
     file: datastore
     host_label: instance
+    tile: a node cannot reach {node}
+    placeholders:
+      -vz PEER: node
     rules:
     - severity: warning
       wait: 600
@@ -1882,6 +2115,7 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: CPU is slowed down
     rules:
     - severity: warning
       wait: 300
@@ -1907,6 +2141,9 @@ alerts:
     set: essential
     file: pi
     host_label: instance
+    tile: fan was not detected
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 900
@@ -1939,6 +2176,7 @@ alerts:
         - c
         - °
     threshold: celsius
+    tile: fan is not spinning
     rules:
     - severity: warning
       wait: 300
@@ -1971,6 +2209,15 @@ alerts:
         - c
         - °
     threshold: celsius
+    tile: hot
+    graph:
+      title: CPU temperature
+      unit: °C
+      hours: 6
+      labels:
+      - instance
+      value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+      threshold: ${celsius}
     rules:
     - severity: warning
       wait: 600
@@ -1993,6 +2240,9 @@ alerts:
     set: optional
     file: pi
     host_label: instance
+    tile: power supply limits USB
+    placeholders:
+      NODE: host_name
     rules:
     - severity: info
       wait: 3600
@@ -2000,6 +2250,7 @@ alerts:
     set: optional
     file: pi
     host_label: instance
+    tile: was reset by power or heat
     rules:
     - severity: warning
       wait: 0
@@ -2018,6 +2269,15 @@ alerts:
         - volts
         - v
     threshold: volts
+    tile: clock battery is low
+    graph:
+      title: Voltage of the clock's battery
+      unit: V
+      hours: 336
+      labels:
+      - instance
+      value: min(rpi_rtc_battery_volts{@})
+      threshold: ${volts}
     rules:
     - severity: info
       wait: 3600
@@ -2048,6 +2308,9 @@ alerts:
         - sec
         - s
     threshold: seconds
+    tile: voltage drops are not counted
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 60
@@ -2069,6 +2332,9 @@ alerts:
     set: optional
     file: pi
     host_label: instance
+    tile: '{source} cannot be read'
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 600
@@ -2090,6 +2356,16 @@ alerts:
     set: optional
     file: pi
     host_label: instance
+    tile: warm, CPU is slowed down
+    graph:
+      title: CPU temperature
+      unit: °C
+      hours: 6
+      labels:
+      - instance
+      value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+    placeholders:
+      NODE: host_name
     rules:
     - severity: info
       wait: 900
@@ -2121,6 +2397,15 @@ alerts:
         - volts
         - v
     threshold: volts
+    tile: voltage is low
+    graph:
+      title: Supply voltage
+      unit: V
+      hours: 6
+      labels:
+      - instance
+      value: min(min_over_time(rpi_supply_volts{@}[90s]) or min without () (rpi_supply_volts{@}))
+      threshold: ${volts}
     rules:
     - severity: warning
       wait: 600
@@ -2143,6 +2428,16 @@ alerts:
     set: essential
     file: pi
     host_label: instance
+    tile: CPU is slowed down
+    graph:
+      title: CPU temperature
+      unit: °C
+      hours: 6
+      labels:
+      - instance
+      value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 120
@@ -2188,6 +2483,15 @@ alerts:
         - c
         - °
     hint: It fires at the limit of the firmware. For a temperature of your own, use PiHot
+    tile: too hot
+    graph:
+      title: CPU temperature
+      unit: °C
+      hours: 6
+      labels:
+      - instance
+      value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+      threshold: min(rpi_temperature_limit_celsius{@,limit="throttle_hard"}) - 1 or group(rpi_throttle_active{@,condition="throttled"}) * 84 or group(rpi_temperature_celsius{@}) * ${celsius_without_firmware}
     rules:
     - severity: warning
       wait: 60
@@ -2223,6 +2527,17 @@ alerts:
     set: essential
     file: pi
     host_label: instance
+    tile: weak power supply
+    graph:
+      title: Supply voltage
+      unit: V
+      hours: 6
+      labels:
+      - instance
+      value: min(min_over_time(rpi_supply_volts{@}[90s]) or min without () (rpi_supply_volts{@}))
+      threshold: '4.63'
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 0
@@ -2248,12 +2563,14 @@ alerts:
     set: essential
     file: pi
     host_label: instance
+    tile: voltage has dropped once
     rules:
     - severity: info
       wait: 300
   PortDown:
     set: essential
     file: house
+    tile: '{target} is down'
     rules:
     - severity: warning
       wait: 600
@@ -2261,6 +2578,7 @@ alerts:
     set: essential
     file: prometheus
     fixed: it reports that no other alert can work
+    tile: Prometheus has trouble storing data
     rules:
     - severity: critical
       wait: 300
@@ -2269,6 +2587,7 @@ alerts:
   QuorumLost:
     set: essential
     file: quorum
+    tile: no quorum
     rules:
     - severity: critical
       wait: 300
@@ -2322,6 +2641,7 @@ alerts:
   QuorumNoTolerance:
     set: essential
     file: quorum
+    tile: can lose 0 more nodes
     rules:
     - severity: critical
       wait: 600
@@ -2343,6 +2663,9 @@ alerts:
     set: essential
     file: datastore
     host_label: node
+    tile: '{node} was removed, and still runs'
+    placeholders:
+      NODE: node
     rules:
     - severity: warning
       wait: 600
@@ -2350,6 +2673,10 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: answers without its role {role}
+    placeholders:
+      HOST: host
+      NODE: host_name
     rules:
     - severity: critical
       wait: 240
@@ -2384,6 +2711,9 @@ alerts:
     set: essential
     file: datastore
     host_label: node
+    tile: '{node} has another member list'
+    placeholders:
+      NODE: node
     rules:
     - severity: warning
       wait: 600
@@ -2391,6 +2721,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: messages were not delivered
     rules:
     - severity: warning
       wait: 0
@@ -2418,6 +2749,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: alert router does not deliver
     rules:
     - severity: critical
       wait: 300
@@ -2444,6 +2776,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: heartbeat does not arrive
     rules:
     - severity: warning
       wait: 3600
@@ -2463,6 +2796,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: alert router cannot write to disk
     rules:
     - severity: warning
       wait: 60
@@ -2482,6 +2816,7 @@ alerts:
         - sec
         - s
     threshold: seconds
+    tile: messages to {target} are late
     rules:
     - severity: warning
       wait: 60
@@ -2500,6 +2835,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: '{target} rejects all messages'
     rules:
     - severity: warning
       wait: 60
@@ -2507,6 +2843,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: alert rules fail
     rules:
     - severity: warning
       wait: 300
@@ -2514,6 +2851,7 @@ alerts:
     set: house
     file: watchers
     host_label: instance
+    tile: '{job} does not answer'
     rules:
     - severity: warning
       wait: 900
@@ -2535,6 +2873,10 @@ alerts:
   SealedSecretFailed:
     set: house
     file: gitops
+    tile: secret {name} cannot be decrypted
+    placeholders:
+      NAME: name
+      NAMESPACE: own_namespace
     rules:
     - severity: warning
       wait: 600
@@ -2543,6 +2885,7 @@ alerts:
     file: quorum
     host_label: instance
     needed: other alerts learn from it which nodes do not belong to the cluster
+    tile: a node is a cluster of its own
     rules:
     - severity: warning
       wait: 900
@@ -2576,6 +2919,7 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: too much {role} data to watch
     rules:
     - severity: warning
       wait: 900
@@ -2583,6 +2927,7 @@ alerts:
     set: house
     file: ipmi
     host_label: instance
+    tile: '{type} has a fault'
     rules:
     - severity: warning
       wait: 300
@@ -2632,6 +2977,9 @@ alerts:
         suffixes:
         - errors
     threshold: errors
+    tile: '{disk}: check cable'
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 0
@@ -2659,6 +3007,11 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    tile: '{disk}: failing'
+    placeholders:
+      NODE: host_name
+      OLD: guid
+      POOL: pool
     rules:
     - severity: warning
       wait: 0
@@ -2688,6 +3041,7 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    tile: '{disk}: gone'
     rules:
     - severity: warning
       wait: 900
@@ -2731,6 +3085,16 @@ alerts:
         - °c
         - c
         - °
+    tile: '{disk}: hot'
+    graph:
+      title: Disk temperature
+      unit: °C
+      hours: 24
+      labels:
+      - instance
+      - serial
+      value: max(smart_disk_temperature_celsius{@})
+      threshold: clamp_max(group(smart_disk_info{@,medium="hdd"}) * ${hard_disk_celsius}, ${celsius}) or group(smart_disk_temperature_celsius{@}) * ${celsius}
     rules:
     - severity: warning
       wait: 1500
@@ -2774,6 +3138,11 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: '{disk}: worn'
+    placeholders:
+      NODE: host_name
+      OLD: guid
+      POOL: pool
     rules:
     - severity: warning
       wait: 0
@@ -2793,6 +3162,11 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    tile: '{disk}: bad sectors'
+    placeholders:
+      NODE: host_name
+      OLD: guid
+      POOL: pool
     rules:
     - severity: warning
       wait: 0
@@ -2832,6 +3206,7 @@ alerts:
         suffixes:
         - sectors
     threshold: errors
+    tile: '{disk}: old errors'
     rules:
     - severity: info
       wait: 600
@@ -2871,6 +3246,7 @@ alerts:
         - days
         - day
         - d
+    tile: '{disk}: no SMART data'
     rules:
     - severity: warning
       wait: 3600
@@ -2913,6 +3289,9 @@ alerts:
         - sec
         - s
     threshold: seconds
+    tile: '{role} does not respond'
+    placeholders:
+      NODE: host_name
     rules:
     - severity: critical
       wait: 60
@@ -2956,6 +3335,9 @@ alerts:
     set: essential
     file: watching
     host_label: instance
+    tile: helper for {role} has died
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 60
@@ -2983,6 +3365,9 @@ alerts:
         - sec
         - s
     threshold: seconds
+    tile: no {role} data
+    placeholders:
+      ROLE: role
     rules:
     - severity: warning
       wait: 300
@@ -3027,6 +3412,7 @@ alerts:
   SplitView:
     set: essential
     file: datastore
+    tile: has several leaders
     rules:
     - severity: critical
       wait: 30
@@ -3034,6 +3420,9 @@ alerts:
     set: essential
     file: datastore
     host_label: instance
+    tile: datastore had a corrupt file
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 300
@@ -3061,6 +3450,15 @@ alerts:
         - percent
         - '%'
     hint: It fires if one of them is reached
+    tile: datastore's disk is nearly full
+    graph:
+      title: Free space
+      unit: B
+      hours: 168
+      labels:
+      - instance
+      value: min(quorum_store_free_bytes{@})
+      threshold: clamp_min(min(quorum_store_size_bytes{@}) * ${percent} / 100, ${mebibytes} * 2^20)
     rules:
     - severity: warning
       wait: 600
@@ -3080,6 +3478,7 @@ alerts:
   StoreFrozen:
     set: essential
     file: quorum
+    tile: datastore accepts no writes
     rules:
     - severity: critical
       wait: 60
@@ -3133,30 +3532,44 @@ alerts:
     set: essential
     file: datastore
     host_label: instance
+    tile: datastore's log has a gap
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 300
   UpgradeUnfinished:
     set: essential
     file: microk8s
+    tile: upgrade is unfinished
     rules:
     - severity: warning
       wait: 86400
   UpsBatteryLow:
     set: essential
     file: house
+    tile: battery nearly empty
+    graph:
+      title: Battery charge
+      unit: '%'
+      hours: 2
+      labels:
+      - ups
+      value: 100 * min(house_ups_battery_charge_ratio{@})
     rules:
     - severity: critical
       wait: 0
   UpsBatteryOld:
     set: essential
     file: house
+    tile: battery is worn out
     rules:
     - severity: warning
       wait: 3600
   UpsNotProtecting:
     set: essential
     file: house
+    tile: protects nothing
     rules:
     - severity: warning
       wait: 300
@@ -3164,12 +3577,14 @@ alerts:
     set: essential
     file: house
     host_label: instance
+    tile: UPS cannot be read
     rules:
     - severity: warning
       wait: 300
   VersionSkewUnsupported:
     set: essential
     file: microk8s
+    tile: versions are too far apart
     rules:
     - severity: warning
       wait: 3600
@@ -3196,6 +3611,19 @@ alerts:
         - percent
         - '%'
     hint: It fires if both are reached
+    tile: volume {persistentvolumeclaim} is nearly full
+    graph:
+      title: Free space
+      unit: B
+      hours: 168
+      labels:
+      - persistentvolumeclaim
+      - namespace
+      value: min(kubelet_volume_stats_available_bytes{@})
+      threshold: clamp_max(min(kubelet_volume_stats_capacity_bytes{@}) * ${percent} / 100, ${gibibytes} * 2^30)
+    placeholders:
+      NAME: persistentvolumeclaim
+      NAMESPACE: namespace
     rules:
     - severity: warning
       wait: 300
@@ -3234,6 +3662,7 @@ alerts:
   VoterDown:
     set: essential
     file: quorum
+    tile: a voter is down
     rules:
     - severity: warning
       wait: 600
@@ -3265,6 +3694,9 @@ alerts:
         suffixes:
         - entries
     threshold: entries
+    tile: a voter does not keep up
+    placeholders:
+      NODE: host_name
     rules:
     - severity: warning
       wait: 600
@@ -3314,6 +3746,7 @@ alerts:
   VoterNotPromoted:
     set: optional
     file: quorum
+    tile: too few voters
     rules:
     - severity: warning
       wait: 900
@@ -3356,6 +3789,7 @@ alerts:
         - day
         - d
     threshold: days
+    tile: renew the certificate of {target}
     rules:
     - severity: warning
       wait: 3600
@@ -3377,6 +3811,7 @@ alerts:
   WebsiteDown:
     set: essential
     file: house
+    tile: '{target} is down'
     rules:
     - severity: warning
       wait: 600
@@ -3406,6 +3841,9 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: has damaged files
+    placeholders:
+      POOL: pool
     rules:
     - severity: critical
       wait: 0
@@ -3428,6 +3866,9 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: a dataset is locked
+    placeholders:
+      POOL: pool
     rules:
     - severity: warning
       wait: 900
@@ -3438,6 +3879,9 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: a dataset is not mounted
+    placeholders:
+      POOL: pool
     rules:
     - severity: warning
       wait: 900
@@ -3448,6 +3892,10 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: '{disk}: errors'
+    placeholders:
+      OLD: guid
+      POOL: pool
     rules:
     - severity: warning
       wait: 120
@@ -3490,6 +3938,10 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: '{disk}: gone for a moment'
+    placeholders:
+      NODE: host_name
+      POOL: pool
     rules:
     - severity: warning
       wait: 120
@@ -3511,6 +3963,10 @@ alerts:
         - times
         - x
     threshold: times
+    tile: '{disk}: slow'
+    placeholders:
+      OLD: guid
+      POOL: pool
     rules:
     - severity: warning
       wait: 3000
@@ -3551,6 +4007,10 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: '{disk}: slow'
+    placeholders:
+      OLD: guid
+      POOL: pool
     rules:
     - severity: warning
       wait: 120
@@ -3589,6 +4049,10 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: errors on most disks
+    placeholders:
+      NODE: host_name
+      POOL: pool
     rules:
     - severity: warning
       wait: 0
@@ -3611,6 +4075,18 @@ alerts:
         - '%'
     threshold: percent
     followed_by: ZfsPoolFull
+    tile: nearly full
+    graph:
+      title: Space used
+      unit: '%'
+      hours: 336
+      labels:
+      - instance
+      - pool
+      value: 100 * max(1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@} or zfs_pool_allocated_bytes{@} / zfs_pool_size_bytes{@} unless last_over_time(zfs_pool_available_bytes{@}[1d]))
+      threshold: ${percent}
+    placeholders:
+      POOL: pool
     rules:
     - severity: warning
       wait: 900
@@ -3636,6 +4112,11 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: lost {lost}
+    placeholders:
+      OLD: guid
+      POOL: pool
+      POOL DISK: guid
     rules:
     - severity: warning
       wait: 15
@@ -3678,6 +4159,17 @@ alerts:
         - day
         - d
     threshold: days
+    tile: will be full soon
+    graph:
+      title: Free space
+      unit: B
+      hours: 168
+      labels:
+      - instance
+      - pool
+      value: min(zfs_pool_available_bytes{@})
+    placeholders:
+      POOL: pool
     rules:
     - severity: warning
       wait: 3600
@@ -3730,6 +4222,18 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: full, writes will soon fail
+    graph:
+      title: Space used
+      unit: '%'
+      hours: 48
+      labels:
+      - instance
+      - pool
+      value: 100 * max(1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@} or zfs_pool_allocated_bytes{@} / zfs_pool_size_bytes{@} unless last_over_time(zfs_pool_available_bytes{@}[1d]))
+      threshold: ${percent}
+    placeholders:
+      POOL: pool
     rules:
     - severity: critical
       wait: 300
@@ -3764,6 +4268,9 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: is not imported
+    placeholders:
+      POOL: pool
     rules:
     - severity: critical
       wait: 300
@@ -3774,6 +4281,9 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: is read-only
+    placeholders:
+      POOL: pool
     rules:
     - severity: warning
       wait: 900
@@ -3784,6 +4294,9 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: was exported or destroyed
+    placeholders:
+      POOL: pool
     rules:
     - severity: info
       wait: 0
@@ -3806,6 +4319,10 @@ alerts:
         - sec
         - s
     threshold: seconds
+    tile: is not responding
+    placeholders:
+      NODE: host_name
+      POOL: pool
     rules:
     - severity: critical
       wait: 60
@@ -3827,6 +4344,10 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: all writes have stopped
+    placeholders:
+      NODE: host_name
+      POOL: pool
     rules:
     - severity: critical
       wait: 0
@@ -3848,6 +4369,9 @@ alerts:
         - minutes
         - min
         - m
+    tile: cannot be opened
+    placeholders:
+      POOL: pool
     rules:
     - severity: critical
       wait: 0
@@ -3901,6 +4425,19 @@ alerts:
         - percent
         - '%'
     threshold: percent
+    tile: '{dataset} is near its quota'
+    graph:
+      title: Quota used
+      unit: '%'
+      hours: 336
+      labels:
+      - instance
+      - dataset
+      value: 100 * max(zfs_dataset_quota_used_ratio{@,dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{@,kind="refquota"})
+      threshold: ${percent}
+    placeholders:
+      DATASET: dataset
+      NAME: persistentvolumeclaim
     rules:
     - severity: warning
       wait: 900
@@ -3940,6 +4477,11 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: lost {lost}
+    placeholders:
+      OLD: guid
+      POOL: pool
+      POOL DISK: guid
     rules:
     - severity: critical
       wait: 0
@@ -3971,6 +4513,9 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: resilver is stuck
+    placeholders:
+      POOL: pool
     rules:
     - severity: warning
       wait: 10800
@@ -3995,6 +4540,9 @@ alerts:
         - day
         - d
     threshold: days
+    tile: scrub is overdue
+    placeholders:
+      POOL: pool
     rules:
     - severity: warning
       wait: 3600
@@ -4023,6 +4571,11 @@ alerts:
     subject:
       kind: pool
       label: pool
+    tile: '{disk}: spare has failed'
+    placeholders:
+      OLD: guid
+      POOL: pool
+      POOL DISK: guid
     rules:
     - severity: warning
       wait: 300

@@ -324,6 +324,7 @@ tests:
                 runbook says. Its address is 10.0.0.4.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
+              address: "10.0.0.4"
               runbook_url: /runbooks/GhostMember
           - exp_labels: {severity: warning, cluster: microk8s, node: pi-5, instance: pi-5}
             exp_annotations:
@@ -335,6 +336,7 @@ tests:
                 runbook says.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
+              address: ""
               runbook_url: /runbooks/GhostMember
 
   - name: certificates that end

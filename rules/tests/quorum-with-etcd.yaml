@@ -90,6 +90,7 @@ tests:
                 On pi-4: start etcd. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               condition: 'max by (node) (quorum_peer_up) == 0'
+              address: ""
               runbook_url: /runbooks/GhostMember
 
   - name: no quorum

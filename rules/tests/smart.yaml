@@ -7,7 +7,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'smart_disk_info{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",name="serial …K7PZ",device="sda",model="WD40EFRX",medium="hdd",smartctl="/dev/sda"}', values: 1x20}
-      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
+      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",guid="42",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
       - {series: 'smart_disk_failing{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ"}', values: 0 0 1x10 0x8}
       - {series: 'zfs_vdev_errors_total{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",type="read"}', values: 0x4 14x15}
       - {series: 'zfs_vdev_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",type="disk",disk="a"}', values: 1x20}
@@ -25,6 +25,8 @@ tests:
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
+              guid: "42"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: "/runbooks/SmartDiskFailing"
       - {alertname: SmartDiskFailing, eval_time: 15m, exp_alerts: []}
 
@@ -32,13 +34,13 @@ tests:
     interval: 1m
     input_series:
       - {series: 'smart_disk_info{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",name="serial …K7PZ",device="sda",model="WD40EFRX",medium="hdd",smartctl="/dev/sda"}', values: 1x20}
-      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
+      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",guid="42",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
       - {series: 'smart_disk_failing{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ"}', values: 0x7 1x10}
       - {series: 'zfs_vdev_errors_total{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",type="read"}', values: 14x20}
       - {series: 'zfs_vdev_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",type="disk",disk="a"}', values: 1x20}
       - {series: 'zfs_vdev_state{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",state="online"}', values: 1x20}
       - {series: 'smart_disk_info{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-0002",name="serial …0002",device="sdb",model="WD40EFRX",medium="hdd",smartctl="/dev/sdb"}', values: 1x20}
-      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/b",serial="BRIDGE",replace="zpool replace tank 42 /dev/disk/by-id/NEW",device="sdb",slot="pci-0-usb-0:1"}', values: 1x20}
+      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/b",serial="BRIDGE",guid="42",replace="zpool replace tank 42 /dev/disk/by-id/NEW",device="sdb",slot="pci-0-usb-0:1"}', values: 1x20}
       - {series: 'smart_disk_failing{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-0002"}', values: 0x7 1x10}
       - {series: 'smart_disk_problem{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-0002",problem="self_test"}', values: _x8 1x10}
     alert_rule_test:
@@ -53,6 +55,8 @@ tests:
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
+              guid: "42"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: "/runbooks/SmartDiskFailing"
           - exp_labels: {job: "gjallarhorn-exporter", instance: "odin:19134", severity: "warning", serial: "WD-0002", name: "serial …0002", pool: "tank", vdev: "mirror-0/b"}
             exp_annotations:
@@ -62,13 +66,15 @@ tests:
               action: "Check that there is a good backup of the disk (serial …0002). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its report: `sudo smartctl -iHA /dev/sdb`."
               condition: 'smart_disk_failing == 1'
+              guid: "42"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: a disk that ZFS has just lost waits for the alert about its pool
     interval: 1m
     input_series:
       - {series: 'smart_disk_info{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",name="serial …K7PZ",device="sda",model="WD40EFRX",medium="hdd",smartctl="/dev/sda"}', values: 1x20}
-      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
+      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",guid="42",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
       - {series: 'smart_disk_failing{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ"}', values: 0x4 1x10}
       - {series: 'zfs_vdev_damaged{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",state="faulted"}', values: _x5 1x10}
     alert_rule_test:
@@ -84,6 +90,8 @@ tests:
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
+              guid: "42"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: smartctl_exporter has told of a disk in no pool before
@@ -105,13 +113,15 @@ tests:
               action: "Check that there is a good backup of the disk (serial …K7PZ). Then copy what is on it to a new disk."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
+              guid: ""
+              new_device: ""
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: new bad sectors are the disk, CRC errors are the cable, and old ones are nothing
     interval: 1m
     input_series:
       - {series: 'smart_disk_info{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",name="serial …K7PZ",device="sda",model="WD40EFRX",medium="hdd",smartctl="/dev/sda"}', values: 1x20}
-      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
+      - {series: 'zfs_disk_info{job="gjallarhorn-exporter",instance="odin:19134",pool="tank",vdev="mirror-0/a",serial="WD-K7PZ",guid="42",replace="zpool replace tank 42 /dev/disk/by-id/NEW"}', values: 1x20}
       - {series: 'smart_disk_errors_new{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",kind="pending"}', values: 0x2 8x10}
       - {series: 'smart_disk_errors{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",kind="pending"}', values: 0x2 8x10}
       - {series: 'smart_disk_errors_new{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",kind="reallocated"}', values: 0x20}
@@ -133,6 +143,8 @@ tests:
               action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 8 pending, 40 reallocated. Model: WD40EFRX."
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
+              guid: "42"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: "/runbooks/SmartErrorsGrowing"
       - alertname: SmartCableErrors
         eval_time: 5m
@@ -165,6 +177,8 @@ tests:
               action: "Check the backup of the disk (serial …K7PZ). If the count grows, copy what is on it to a new disk."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 2 media."
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
+              guid: ""
+              new_device: ""
               runbook_url: "/runbooks/SmartErrorsGrowing"
 
   - name: a disk is already dying at the installation
@@ -186,6 +200,8 @@ tests:
               action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, copy what is on it to a new disk."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 600 pending, 2900 reallocated."
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
+              guid: ""
+              new_device: ""
               runbook_url: "/runbooks/SmartErrorsGrowing"
       - {alertname: SmartErrorsGrowing, eval_time: 15m, exp_alerts: []}
       - {alertname: SmartErrorsOld, eval_time: 9m, exp_alerts: []}
@@ -249,6 +265,8 @@ tests:
               action: "Plan to replace the disk (serial …0002). Within the next weeks, copy what is on it to a new disk."
               description: "This SSD has used 90 % of the writes that it is made for. It may work for longer, or become read-only. Model: WD40EFRX."
               condition: '100 * smart_disk_wear_ratio >= 90'
+              guid: ""
+              new_device: ""
               runbook_url: "/runbooks/SmartDiskWorn"
 
   - name: a disk may sleep for a month, but not fail to answer for an hour
@@ -321,6 +339,8 @@ tests:
               action: "Check that there is a good backup of the disk (bay 5, serial …K7PZ). Then copy what is on it to a new disk."
               description: "Disks that report this often stop within days or weeks. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
+              guid: ""
+              new_device: ""
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: the timer counts the bays as the enclosure does, and the chart has renamed them
@@ -342,6 +362,8 @@ tests:
               action: "Check that there is a good backup of the disk (bay 5, serial …K7PZ). Then copy what is on it to a new disk."
               description: "Disks that report this often stop within days or weeks. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
+              guid: ""
+              new_device: ""
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: ZFS knows the bay of a USB enclosure, and not the serial number of its disk
@@ -363,4 +385,6 @@ tests:
               action: "Check that there is a good backup of the disk (bay dock, serial …K7PZ). Then copy what is on it to a new disk."
               description: "Disks that report this often stop within days or weeks. Its report: `sudo smartctl -iHA /dev/sda`."
               condition: 'smart_disk_failing == 1'
+              guid: ""
+              new_device: ""
               runbook_url: "/runbooks/SmartDiskFailing"

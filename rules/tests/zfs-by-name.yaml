@@ -41,6 +41,8 @@ tests:
               action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool online tank 9184716305528843071`."
               description: "tank is DEGRADED, but still serves all its data. The disk is gone (WDC WD40EFRX, 4 TB)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: "9184716305528843071"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsPoolDegraded
         eval_time: 7m
@@ -54,6 +56,8 @@ tests:
               action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool online tank 9184716305528843071`."
               description: "tank is DEGRADED, but still serves all its data. The most urgent disk is gone (WDC WD40EFRX, 4 TB). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: "9184716305528843071"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsRedundancyExhausted
         eval_time: 7m
@@ -67,6 +71,8 @@ tests:
               action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool online tank 9184716305528843071`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. The most urgent disk is gone (WDC WD40EFRX, 4 TB). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
+              guid: "9184716305528843071"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsPoolDegraded
         eval_time: 12m
@@ -80,6 +86,8 @@ tests:
               action: "Run `sudo zpool online tank 4410963287752019356`. If the disk (bay 5, serial …9XQ2) is broken: `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "tank is DEGRADED, but still serves all its data. The disk is offline."
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: "4410963287752019356"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsPoolDegraded
 
   - name: a disk of the other mirror fails while the spare is filled; it has an alert of its own, which stays
@@ -130,6 +138,8 @@ tests:
               action: "Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status tank`."
               description: "tank is DEGRADED, but still serves all its data. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsRedundancyExhausted
         eval_time: 7m
@@ -143,6 +153,8 @@ tests:
               action: "Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status tank`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsRedundancyExhausted
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-1}
             exp_annotations:
@@ -153,6 +165,8 @@ tests:
               action: "Replace the disk (bay 5, serial …9XQ2): `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 4410963287752019356`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
+              guid: "4410963287752019356"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsRedundancyExhausted
         eval_time: 12m
@@ -166,6 +180,8 @@ tests:
               action: "Replace the disk (bay 5, serial …9XQ2): `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 4410963287752019356`."
               description: "If one more disk of the same vdev fails, all data on tank is lost. The disk is faulted."
               condition: 'zfs_vdev_redundancy_remaining <= 0'
+              guid: "4410963287752019356"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsPoolDegraded
         eval_time: 12m
@@ -179,6 +195,8 @@ tests:
               action: "Replace the disk (bay 5, serial …9XQ2): `sudo zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 4410963287752019356`."
               description: "tank is DEGRADED, but still serves all its data. The most urgent disk is faulted. Next: bay 3, serial …K7PZ is gone, a spare has its data (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: "4410963287752019356"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsPoolDegraded
 
   - name: a disk with errors that is slow, and a dead spare
@@ -215,6 +233,8 @@ tests:
                 NEW is the new disk.
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
+              guid: "9184716305528843071"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsDeviceErrors
       - alertname: ZfsDiskSlow
         eval_time: 8m
@@ -227,6 +247,8 @@ tests:
               action: "Find the cause: `sudo smartctl -iHA /dev/disk/by-path/pci-0000:00:17.0-ata-3.0` and `sudo dmesg -T | tail -50`. If it is the disk (bay 3, serial …K7PZ), replace it before it fails: `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) had 2 slow requests within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool."
               condition: 'increase(zfs_vdev_slow_ios_total[1h]) > 0'
+              guid: "9184716305528843071"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsDiskSlow
       - alertname: ZfsSpareFailed
         eval_time: 6m
@@ -239,6 +261,8 @@ tests:
               action: "Check the cable of the disk (bay 5, serial …9XQ2). If it does not come back: `sudo zpool add tank spare /dev/disk/by-id/NEW`, then `sudo zpool remove tank 4410963287752019356`, where NEW is the new disk."
               description: "When the next disk of tank fails, nothing takes its place. Disk: WDC WD40EFRX, serial WD-WCC7K0A9XQ2."
               condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
+              guid: "4410963287752019356"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsSpareFailed
 
   - name: a disk that ZFS calls DEGRADED is named with its errors
@@ -271,6 +295,8 @@ tests:
               action: "Replace the disk (bay 3, serial …K7PZ): `sudo zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `sudo zpool clear tank 9184716305528843071`."
               description: "tank is DEGRADED, but still serves all its data. The disk is degraded."
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: "9184716305528843071"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsDeviceErrors
         eval_time: 3m
@@ -286,6 +312,8 @@ tests:
                 NEW is the new disk.
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
+              guid: "9184716305528843071"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsDeviceErrors
 
   - name: the failed disks of a suspended pool are listed

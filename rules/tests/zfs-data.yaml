@@ -73,6 +73,8 @@ tests:
             exp_annotations:
               evidence: "fault 180 180 ZfsDeviceErrors/warning/gjallarhorn-exporter/odin/tank/mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234\ninterval 15"
               summary: "odin: disk …1234 in pool tank has 14 errors. Check its cable and SMART"
+              guid: ""
+              new_device: ""
               <<: &errors
                 over: "odin: disk …1234 in pool tank, errors alert cleared"
                 action: >-
@@ -136,4 +138,6 @@ tests:
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared.
                 ZFS repaired what it could from the other disks.
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsDeviceErrors

@@ -36,6 +36,8 @@ tests:
                 Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) had 2 slow requests within the last hour: it took over
                 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
               condition: 'increase(zfs_vdev_slow_ios_total[1h]) > 0'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsDiskSlow
       - {alertname: ZfsDiskSlow, eval_time: 1h25m, exp_alerts: []}
 
@@ -71,6 +73,8 @@ tests:
               action: "See what is wrong with it: `sudo zpool status tank`. The runbook says how to replace it."
               description: "When the next disk of tank fails, nothing takes its place."
               condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsSpareFailed
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: loki, pool: tank, vdev: nvme0n1, class: cache, disk: nvme0n1}
             exp_annotations:
@@ -80,6 +84,8 @@ tests:
               action: "See what is wrong with it: `sudo zpool status tank`. The runbook says how to replace it."
               description: "The data of tank is safe, reading it may be slower."
               condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsSpareFailed
 
   - name: a resilver that copies nothing for three hours is told; one that moves now and then is not

@@ -8,11 +8,11 @@ tests:
     input_series:
       - series: zfs_vdev_slowdown_ratio{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda"}
         values: 8.2x69 2.5x19 2x9
-      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
+      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",guid="1234",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
         values: 1x100
       - series: zfs_vdev_slowdown_ratio{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sdb"}
         values: 2.9x100
-      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sdb",name="bay 3, serial …K7PB",serial="WD-K7PB",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
+      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sdb",name="bay 3, serial …K7PB",serial="WD-K7PB",guid="1235",replace="zpool replace tank 1235 /dev/disk/by-id/NEW"}
         values: 1x100
     alert_rule_test:
       - {alertname: ZfsDiskLagging, eval_time: 58m, exp_alerts: []}
@@ -31,6 +31,8 @@ tests:
                 This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole
                 pool, and may be about to fail.
               condition: 'zfs_vdev_slowdown_ratio >= 3'
+              guid: "1234"
+              new_device: "/dev/disk/by-id/NEW"
               runbook_url: /runbooks/ZfsDiskLagging
       - {alertname: ZfsDiskLagging, eval_time: 92m, exp_alerts: []}
     promql_expr_test:
@@ -43,7 +45,7 @@ tests:
     input_series:
       - series: zfs_vdev_slowdown_ratio{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda"}
         values: 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12 9x6 stale _x12
-      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
+      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",guid="1234",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
         values: 1x240
     alert_rule_test:
       - {alertname: ZfsDiskLagging, eval_time: 239m, exp_alerts: []}
@@ -53,7 +55,7 @@ tests:
     input_series:
       - series: zfs_vdev_slowdown_ratio{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda"}
         values: 8x39 1x4 8x49
-      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
+      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",guid="1234",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
         values: 1x95
     alert_rule_test:
       - {alertname: ZfsDiskLagging, eval_time: 94m, exp_alerts: []}
@@ -63,11 +65,11 @@ tests:
     input_series:
       - series: zfs_vdev_slowdown_ratio{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda"}
         values: 8x64 stale
-      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
+      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sda",name="bay 3, serial …K7PA",serial="WD-K7PA",guid="1234",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
         values: 1x89 stale
       - series: zfs_vdev_slowdown_ratio{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sdb"}
         values: 1x64 stale
-      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sdb",name="bay 3, serial …K7PB",serial="WD-K7PB",replace="zpool replace tank 1234 /dev/disk/by-id/NEW"}
+      - series: zfs_disk_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/sdb",name="bay 3, serial …K7PB",serial="WD-K7PB",guid="1235",replace="zpool replace tank 1235 /dev/disk/by-id/NEW"}
         values: 1x110
     promql_expr_test:
       - expr: count(ALERTS{alertname="ZfsDiskLagging"}) or vector(0)

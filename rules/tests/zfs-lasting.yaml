@@ -72,6 +72,8 @@ tests:
               action: Replace the disk.
               description: "tank still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool."
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: "7"
+              new_device: ""
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsDeviceErrors
         eval_time: 11m
@@ -84,4 +86,6 @@ tests:
               action: "Find the cause: `sudo smartctl -iHA DISK`. If it was a cable: `sudo zpool clear tank` and `sudo zpool scrub tank`. If it is the disk (serial …1K1Q): first copy the partitions."
               description: "The disk (serial ZA101K1Q, guid 8) has had read, write or checksum errors that `zpool status` no longer shows. ZFS repaired what it could from the other disks."
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
+              guid: "8"
+              new_device: ""
               runbook_url: /runbooks/ZfsDeviceErrors

@@ -51,6 +51,8 @@ tests:
                 Disk sda (raidz2-0/sda) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired
                 what it could from the other disks.
               condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsDeviceErrors
       - {alertname: ZfsErrorsOnMostDisks, eval_time: 16m, exp_alerts: []}
 
@@ -109,6 +111,8 @@ tests:
                 tank is DEGRADED, but still serves all its data. Disk: serial …SK08 is degraded (serial
                 SK08, guid 7).
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsRedundancyExhausted
         eval_time: 5m
@@ -124,6 +128,8 @@ tests:
                 If one more disk of the same vdev fails, all data on tank is lost. Disk: serial …SK08 is
                 degraded (serial SK08, guid 7).
               condition: zfs_vdev_redundancy_remaining <= 0
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsDataErrors
         eval_time: 5m

@@ -31,6 +31,8 @@ tests:
               evidence: "fault 90 90 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               summary: "odin: pool tank lost a disk, can lose 1 more. See sudo zpool status tank"
+              guid: ""
+              new_device: ""
               <<: &words
                 over: "odin: pool tank, DEGRADED alert cleared"
                 action: &general "See which disk failed and why: `sudo zpool status tank`. Replace it: `sudo zpool replace tank OLD NEW`. If a resilver is running, let it finish."
@@ -45,6 +47,8 @@ tests:
               evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost 2 disks, can lose 0 more. See sudo zpool status tank"
       - alertname: ZfsRedundancyExhausted
         eval_time: 3m15s
@@ -54,6 +58,8 @@ tests:
               evidence: "fault 195 195 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 15"
               subjects: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See sudo zpool status tank"
+              guid: ""
+              new_device: ""
               <<: &last
                 over: "odin: pool tank, lost redundancy alert cleared"
                 action: *general
@@ -91,6 +97,8 @@ tests:
               evidence: "fault 15 15 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost a disk, can lose 1 more. Spare is resilvering"
       - alertname: ZfsPoolDegraded
         eval_time: 2m
@@ -100,6 +108,8 @@ tests:
               evidence: "fault 120 120 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost a disk, can lose 1 more. Spare is resilvering, 3 h left"
       - alertname: ZfsPoolDegraded
         eval_time: 10m
@@ -109,6 +119,8 @@ tests:
               evidence: "fault 600 600 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost a disk, can lose 1 more. Resilvering"
       - alertname: ZfsPoolDegraded
         eval_time: 15m
@@ -118,6 +130,8 @@ tests:
               evidence: "fault 900 900 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost a disk, can lose 1 more. A spare has taken over"
       - alertname: ZfsRedundancyExhausted
         eval_time: 2m
@@ -127,6 +141,8 @@ tests:
               evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 15"
               subjects: ""
               <<: *last
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Resilvering, 3 h left"
 
   - name: no report in time, and it is told without a number; the report comes, and the number is said
@@ -149,6 +165,8 @@ tests:
               evidence: "fault 150 150 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank DEGRADED. See sudo zpool status tank"
       - alertname: ZfsPoolDegraded
         eval_time: 5m
@@ -158,6 +176,8 @@ tests:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost a disk, can lose 1 more. See sudo zpool status tank"
 
   - name: the kernel name of a disk is not told; without a list of disks the words still hold
@@ -180,6 +200,8 @@ tests:
               evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               subjects: ""
               <<: *last
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See sudo zpool status tank"
       - alertname: ZfsRedundancyExhausted
         eval_time: 4m
@@ -189,6 +211,8 @@ tests:
               evidence: "fault 240 240 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               subjects: ""
               <<: *last
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See sudo zpool status tank"
       - alertname: ZfsPoolDegraded
         eval_time: 1m
@@ -198,6 +222,8 @@ tests:
               evidence: "fault 60 60 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost a disk. See sudo zpool status tank"
       - alertname: ZfsPoolDegraded
         eval_time: 4m
@@ -207,6 +233,8 @@ tests:
               evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank DEGRADED. See sudo zpool status tank"
 
   - name: a disk beside a mirror hides nothing; a single disk has nothing to exhaust; a twin elsewhere lends nothing
@@ -282,6 +310,8 @@ tests:
                 NEW`. If a resilver is running, let it finish.
               description: 'a b"} or up{x=" is DEGRADED, but still serves all its data.'
               condition: 'zfs_pool_state{state="degraded"} == 1'
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsPoolDegraded
 
   - name: a disk that is back is resilvered, and the pool says ONLINE; the time left has a unit that fits
@@ -306,6 +336,8 @@ tests:
               evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               subjects: ""
               <<: *last
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 2 h left"
       - alertname: ZfsRedundancyExhausted
         eval_time: 2m
@@ -315,6 +347,8 @@ tests:
               evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               subjects: ""
               <<: *last
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 99 min left"
       - alertname: ZfsRedundancyExhausted
         eval_time: 5m
@@ -324,6 +358,8 @@ tests:
               evidence: "fault 300 300 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               subjects: ""
               <<: *last
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 1 min left"
 
   - name: a log device is no disk of the pool
@@ -346,4 +382,6 @@ tests:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               subjects: ""
               <<: *words
+              guid: ""
+              new_device: ""
               summary: "odin: pool tank lost a log device, can lose 2 more. See sudo zpool status tank"

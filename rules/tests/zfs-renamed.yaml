@@ -72,6 +72,8 @@ tests:
                 what it could from the other disks.
               evidence: "fault 360 360 ZfsDeviceErrors/warning/e/odin/tank/mirror-0/sda\ninterval 60"
               condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
+              guid: ""
+              new_device: ""
               runbook_url: /runbooks/ZfsDeviceErrors
 
   - name: an alert says that its data is missing, and a line break in its id stays out of the evidence

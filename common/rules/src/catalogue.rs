@@ -1,4 +1,5 @@
 //! What a user may set for each alert, and its rules with `<<name>>` in place of those values.
+//! It also says how the router's pages show the alert.
 //!
 //! It is generated as `rules/catalogue.yaml`. The router and the Helm chart both fill it in.
 
@@ -9,6 +10,7 @@ use gjallarhorn_text::duration::{NAMED, UNITS};
 use serde::{Deserialize, Serialize};
 
 use crate::alert::{self, Values};
+use crate::shown::{Graph, Placeholder};
 use crate::source::{self, SEVERITIES};
 
 const HEADER: &str = "\
@@ -75,6 +77,15 @@ pub struct Alert {
     /// The alert for a higher value of the same number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub followed_by: Option<String>,
+    /// Its words on a tile of the wall, with `{name}` for a label.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tile: Option<String>,
+    /// Its graph.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub graph: Option<Graph>,
+    /// What is filled into its runbook, by the text that ends with the placeholder.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub placeholders: BTreeMap<String, Placeholder>,
     /// One for each of its severities.
     pub rules: Vec<Template>,
 }
@@ -228,6 +239,9 @@ fn describe(set: &str, file: &str, source: &source::Alert) -> Result<Alert> {
         fixed,
         needed,
         followed_by,
+        tile: source.tile.clone(),
+        graph: source.graph.clone(),
+        placeholders: source.placeholders.clone(),
         rules: Vec::new(),
     })
 }

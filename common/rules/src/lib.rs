@@ -20,6 +20,7 @@ pub mod plain;
 mod removal;
 mod rule;
 pub mod settings;
+pub mod shown;
 mod source;
 mod table;
 mod template;

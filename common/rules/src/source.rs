@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use crate::shown::{Graph, Placeholder};
+
 /// The severities that an alert can have.
 pub const SEVERITIES: [&str; 3] = ["critical", "warning", "info"];
 /// The start of the name of a recorded term.
@@ -95,6 +97,12 @@ pub(crate) struct Alert {
     /// The expression of the alerting rule, for an alert that must not go on while it is only
     /// remembered.
     pub(crate) fires: Option<String>,
+    /// Its words on the wall. Of an alert with two severities, the first rule has this and the
+    /// following keys.
+    pub(crate) tile: Option<String>,
+    pub(crate) graph: Option<Graph>,
+    #[serde(default)]
+    pub(crate) placeholders: BTreeMap<String, Placeholder>,
     pub(crate) labels: Labels,
     pub(crate) annotations: BTreeMap<String, String>,
 }

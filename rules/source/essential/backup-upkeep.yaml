@@ -40,6 +40,7 @@ groups:
           ${listed}
           unless on (job, instance, target, item) (backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds)
         removed: ${item_gone}
+        tile: backup takes too long
         labels:
           severity: warning
         annotations:
@@ -67,6 +68,7 @@ groups:
           backup_in_future_timestamp_seconds
           or ${listed}
         removed: ${item_gone}
+        tile: last backup is dated ahead
         labels:
           severity: warning
         annotations:
@@ -91,6 +93,7 @@ groups:
         identity: [job, instance, target]
         healthy: backup_stale_locks
         removed: ${target_gone}
+        tile: a stale lock stops it
         labels:
           severity: warning
         annotations:
@@ -125,6 +128,14 @@ groups:
           backup_free_bytes
           and on (job, instance, target) ${free_under_any_name}
         removed: ${target_gone}
+        tile: little space left
+        graph:
+          title: Free space for backups
+          unit: B
+          hours: 336
+          labels: [instance, target]
+          value: min(backup_free_bytes{@})
+          threshold: 0.5 * max(last_over_time(backup_free_bytes{@}[1h] offset 7d))
         labels:
           severity: warning
         annotations:
@@ -146,6 +157,8 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_verified_timestamp_seconds
         removed: ${item_gone}
+        tile: not verified for long
+        placeholders: {--target NAME: target}
         labels:
           severity: warning
         annotations:
@@ -177,6 +190,7 @@ groups:
         removed: |-
           on () gjallarhorn_build_info unless on (kind, location) backup_target_info
           unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+        tile: backups are watched twice
         labels:
           severity: info
         annotations:

@@ -114,6 +114,7 @@ groups:
         removed: |-
           ${not_expected}
           or ${open} and on (job, instance, target, item) (backup_not_known_timestamp_seconds and backup_deadline_timestamp_seconds >= time())
+        tile: OVERDUE
         labels:
           severity: critical
         annotations:
@@ -157,6 +158,7 @@ groups:
           ${not_expected}
           or ${open} and on (job, instance, target, item) ${told_as_missing}
           or ${open} and on (job, instance, target, item) backup_not_known_timestamp_seconds
+        tile: none yet
         labels:
           severity: warning
         annotations:
@@ -196,6 +198,13 @@ groups:
           (backup_last_files or backup_last_size_bytes)
           and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
         removed: ${item_gone}
+        tile: last backup is EMPTY
+        graph:
+          title: Backup size
+          unit: B
+          hours: 336
+          labels: [instance, target, item]
+          value: max(backup_last_size_bytes{@})
         labels:
           severity: critical
         annotations:
@@ -228,6 +237,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_last_result
         removed: ${item_gone}
+        tile: last backup not good
         labels:
           severity: warning
         annotations:
@@ -274,6 +284,14 @@ groups:
           ${item_gone}
           or ${open} and on (job, instance, target) ${read}
           unless on (job, instance, target, item) (backup_usual_files or backup_usual_size_bytes)
+        tile: last backup has shrunk
+        graph:
+          title: Backup size
+          unit: B
+          hours: 336
+          labels: [instance, target, item]
+          value: max(backup_last_size_bytes{@})
+          threshold: max(backup_usual_size_bytes{@}) * ${percent} / 100
         labels:
           severity: warning
         annotations:
@@ -299,6 +317,7 @@ groups:
         removed: |-
           ${item_gone}
           or ${open} and on (job, instance, target) ${read}
+        tile: lacks part {part}
         labels:
           severity: warning
         annotations:
@@ -323,6 +342,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_verified_timestamp_seconds
         removed: ${item_gone}
+        tile: verification FAILED
         labels:
           severity: warning
         annotations:
@@ -353,6 +373,7 @@ groups:
           ${target_gone}
           or ${open} and on (job, instance, target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"})
           unless on (job, instance, target) (backup_damaged or backup_unreadable_snapshots > 0)
+        tile: stored data is DAMAGED
         labels:
           severity: warning
         annotations:
@@ -383,6 +404,7 @@ groups:
         removed: |-
           ${target_gone}
           or ${open} and on (job, instance, target) (backup_read_back_state{state="off"} or backup_target_info{method="file-time"})
+        tile: not read back for days
         labels:
           severity: warning
         annotations:
@@ -407,6 +429,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_deadline_timestamp_seconds
         removed: ${not_scheduled}
+        tile: schedule {item} was removed
         labels:
           severity: warning
         annotations:
@@ -431,6 +454,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_paused and on (job, instance, target, item) backup_deadline_timestamp_seconds
         removed: ${not_scheduled}
+        tile: still paused
         labels:
           severity: warning
         annotations:
@@ -454,6 +478,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_last_success_timestamp_seconds
         removed: ${item_gone}
+        tile: "{item} is no longer watched"
         labels:
           severity: info
         annotations:
@@ -482,6 +507,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_last_success_timestamp_seconds > 0
         removed: ${not_scheduled}
+        tile: backups are LOST
         labels:
           severity: critical
         annotations:
@@ -531,6 +557,7 @@ groups:
         identity: [job, instance, target, item]
         healthy: backup_lost_total
         removed: ${item_gone}
+        tile: older backups are LOST
         labels:
           severity: warning
         annotations:
@@ -576,6 +603,7 @@ groups:
         identity: [job, instance, item]
         healthy: gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"} == 1
         removed: ${target_gone}
+        tile: not known
         labels:
           severity: warning
         annotations:
@@ -602,6 +630,7 @@ groups:
         identity: [job, instance]
         healthy: backup_left_out_targets
         removed: on (job, instance) gjallarhorn_build_info
+        tile: too many backups to watch
         labels:
           severity: warning
         annotations:
@@ -631,6 +660,8 @@ groups:
         removed: |-
           ${target_gone}
           or ${open} and on (job, instance, target) backup_store_available
+        tile: cannot use its storage {store}
+        placeholders: {NAME: store}
         labels:
           severity: warning
         annotations:
@@ -698,6 +729,8 @@ groups:
         removed: |-
           ${data_gone}
           or ${open} and on (job, instance, type, data) backup_data_state{state="unknown",reason="part"}
+        tile: "{data} is no longer backed up"
+        placeholders: {DATASET: dataset_of_data, NAMESPACE: namespace_of_claim, NAME: name_of_claim}
         labels:
           severity: warning
         annotations:
@@ -719,6 +752,8 @@ groups:
         identity: [job, instance, type, data]
         healthy: ${covered}
         removed: ${data_gone}
+        tile: no backup of {data} is known
+        placeholders: {DATASET: dataset_of_data, NAMESPACE: namespace_of_claim, NAME: name_of_claim}
         labels:
           severity: info
         annotations:
@@ -746,6 +781,8 @@ groups:
         removed: |-
           ${data_gone}
           or ${judged}
+        tile: last copy of {data} expires
+        placeholders: {DATASET: dataset_of_data, NAMESPACE: namespace_of_claim, NAME: name_of_claim}
         labels:
           severity: warning
         annotations:
@@ -768,6 +805,7 @@ groups:
         removed: |-
           ${data_gone}
           or ${judged}
+        tile: "{data} has lost its data"
         labels:
           severity: warning
         annotations:
@@ -791,6 +829,7 @@ groups:
         healthy: backup_data_state unless on (job, instance) gjallarhorn_source_up{${lists}} == 0
         clears_after: 10m
         removed: on (job, instance) gjallarhorn_build_info unless on (job, instance) gjallarhorn_source_up{${lists}} == 0
+        tile: may be on the data's disks
         labels:
           severity: info
         annotations:
@@ -818,6 +857,7 @@ groups:
         removed: |-
           ${list_gone}
           or ${open} and on (job, instance, source) gjallarhorn_source_state{${lists},state="absent"} == 1
+        tile: cannot list {source}
         labels:
           severity: warning
         annotations:

@@ -74,6 +74,15 @@ groups:
           ${pool_away}
           or ${open} and on (job, instance, pool) zfs_pool_datasets
           unless on (job, instance, pool, dataset) zfs_dataset_quota_used_ratio
+        tile: "{dataset} is near its quota"
+        graph:
+          title: Quota used
+          unit: "%"
+          hours: 336
+          labels: [instance, dataset]
+          value: 100 * max(zfs_dataset_quota_used_ratio{@,dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{@,kind="refquota"})
+          threshold: ${percent}
+        placeholders: {DATASET: dataset, NAME: persistentvolumeclaim}
         labels:
           severity: warning
         annotations:
@@ -106,6 +115,8 @@ groups:
         identity: [job, instance, pool]
         healthy: zfs_pool_unusable_datasets{reason="locked"} == 0
         removed: ${no_longer_expected}
+        tile: a dataset is locked
+        placeholders: {POOL: pool}
         labels:
           severity: warning
         annotations:
@@ -136,6 +147,8 @@ groups:
         identity: [job, instance, pool]
         healthy: zfs_pool_unusable_datasets{reason="unmounted"} == 0
         removed: ${no_longer_expected}
+        tile: a dataset is not mounted
+        placeholders: {POOL: pool}
         labels:
           severity: warning
         annotations:
@@ -165,6 +178,8 @@ groups:
         identity: [job, instance, pool]
         healthy: zfs_pool_readonly == 0
         removed: ${no_longer_expected}
+        tile: is read-only
+        placeholders: {POOL: pool}
         labels:
           severity: warning
         annotations:
@@ -197,6 +212,14 @@ groups:
         identity: [job, instance, pool]
         healthy: zfs_pool_available_bytes and on (job, instance, pool) ${low_before}
         removed: ${pool_away}
+        tile: will be full soon
+        graph:
+          title: Free space
+          unit: B
+          hours: 168
+          labels: [instance, pool]
+          value: min(zfs_pool_available_bytes{@})
+        placeholders: {POOL: pool}
         labels:
           severity: warning
         annotations:

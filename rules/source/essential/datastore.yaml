@@ -36,6 +36,7 @@ groups:
         healthy: |-
           quorum_leader_changes_total
           and on (cluster) quorum_leader_changes_total offset 13m
+        tile: leader changes often
         labels:
           severity: warning
         annotations:
@@ -61,6 +62,7 @@ groups:
         condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1
         identity: [cluster]
         healthy: quorum_leaders_claimed or quorum_leader_info
+        tile: has several leaders
         labels:
           severity: critical
         annotations:
@@ -86,6 +88,8 @@ groups:
         identity: [job, instance, cluster, peer]
         healthy: quorum_peer_up
         removed: on (job, instance) quorum_peer_up
+        tile: a node cannot reach {node}
+        placeholders: {-vz PEER: node}
         labels:
           severity: warning
         annotations:
@@ -106,6 +110,8 @@ groups:
         identity: [cluster, node]
         healthy: quorum_peer_table_differs
         removed: ${member_gone}
+        tile: "{node} has another member list"
+        placeholders: {NODE: node}
         labels:
           severity: warning
         annotations:
@@ -129,6 +135,8 @@ groups:
         healthy: |-
           on (cluster) quorum_peer_member
           and on (cluster) quorum_peer_up
+        tile: "{node} was removed, and still runs"
+        placeholders: {NODE: node}
         labels:
           severity: warning
         annotations:
@@ -151,6 +159,7 @@ groups:
         identity: [cluster]
         healthy: quorum_domain_loss_tolerable and on (cluster) quorum_failure_domains
         removed: max by (cluster) (quorum_failure_domains) == 1
+        tile: too many voters in one domain
         labels:
           severity: info
         annotations:
@@ -176,6 +185,7 @@ groups:
         healthy: |-
           quorum_certificate_info
           unless on (cluster) (last_over_time(quorum_certificate_info[1d]) and on (job, instance) up unless on (instance) quorum_certificate_info)
+        tile: nodes have different certificates
         labels:
           severity: warning
         annotations:
@@ -195,6 +205,8 @@ groups:
         expr: quorum_store_corrupt_files > 0
         identity: [job, instance]
         healthy: quorum_store_corrupt_files
+        tile: datastore had a corrupt file
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -214,6 +226,8 @@ groups:
         expr: quorum_store_gaps > 0
         identity: [job, instance]
         healthy: quorum_store_gaps
+        tile: datastore's log has a gap
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -232,6 +246,8 @@ groups:
         expr: quorum_identity_ok == 0
         identity: [job, instance, check]
         healthy: quorum_identity_ok
+        tile: dqlite may not start again
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -257,6 +273,7 @@ groups:
         expr: floor(100 * host_aio_requests / host_aio_requests_max) >= ${percent}
         identity: [job, instance]
         healthy: host_aio_requests and host_aio_requests_max
+        tile: async I/O is nearly used up
         labels:
           severity: warning
         annotations:
@@ -278,6 +295,7 @@ groups:
         identity: [job, instance]
         # A rate over a window with a gap is too low.
         healthy: 100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < ${percent}
+        tile: dqlite uses a whole CPU
         labels:
           severity: warning
         annotations:

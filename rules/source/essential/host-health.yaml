@@ -100,6 +100,7 @@ groups:
           and on (job, instance) host_boot_age_seconds offset 15m
           or node_time_seconds and node_boot_time_seconds
           and on (job, instance) node_boot_time_seconds offset 15m
+        tile: reboots again and again
         labels:
           severity: warning
         annotations:
@@ -122,6 +123,7 @@ groups:
         expr: host_boot_age_seconds < 600 unless on (instance) ${voltage_reset}
         identity: [job, instance]
         healthy: host_boot_age_seconds
+        tile: has rebooted
         labels:
           severity: info
         annotations:
@@ -144,6 +146,7 @@ groups:
           100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes) < ${percent}
         identity: [job, instance]
         healthy: node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes
+        tile: RAM low
         labels:
           severity: warning
         annotations:
@@ -165,6 +168,7 @@ groups:
         healthy: |-
           (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
           and on (job, instance) (${kills_counted})
+        tile: ran out of RAM
         labels:
           severity: warning
         annotations:
@@ -185,6 +189,7 @@ groups:
         expr: ${kills} > 0 unless on (job, instance) ${memory_at_kills} < ${percent_at_kill}
         identity: [job, instance]
         healthy: ${kills_counted}
+        tile: a program hit its RAM limit
         labels:
           severity: info
         annotations:
@@ -206,6 +211,8 @@ groups:
         expr: sum by (job, instance) (max by (job, instance, controller) (${uncorrected})) > 0
         identity: [job, instance]
         healthy: ${uncorrected}
+        tile: memory returned wrong data
+        placeholders: {NODE: host_name}
         labels:
           severity: critical
         annotations:
@@ -235,6 +242,8 @@ groups:
           and on (job, instance) node_edac_correctable_errors_total offset 15m
           or host_memory_corrected_errors_total
           and on (job, instance) host_memory_corrected_errors_total offset 15m
+        tile: memory has errors
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -276,6 +285,14 @@ groups:
           on (job, instance) ${sensors}
           unless on (job, instance, alert_subject) ${chips}
           unless on (job, instance, chip, alert_subject) ${sensors}
+        tile: too hot
+        graph:
+          title: Temperature
+          unit: °C
+          hours: 6
+          labels: [instance, chip]
+          value: max(node_hwmon_temp_celsius{@} and (node_hwmon_temp_crit_celsius{@} > 40) < 130)
+          threshold: min((node_hwmon_temp_crit_celsius{@} > 40) < 130) - ${degrees_below}
         labels:
           severity: warning
         annotations:
@@ -301,6 +318,7 @@ groups:
           node_timex_sync_status == 1
           or node_timex_maxerror_seconds < 16
           or host_clock_synchronised
+        tile: clock is not synchronised
         labels:
           severity: warning
         annotations:
@@ -333,6 +351,8 @@ groups:
         removed: |-
           on (job, instance) node_time_seconds
           unless on (job, instance) node_scrape_collector_success{collector="systemd"}
+        tile: "{name} has failed"
+        placeholders: {UNIT: name}
         labels:
           severity: warning
         annotations:
@@ -382,6 +402,7 @@ groups:
           unless on (job, instance, alert_subject) ${cards}
           unless on (job, instance, device, alert_subject) (node_network_speed_bytes or host_network_info)
           unless on (job, instance, device) (node_network_speed_bytes unless on (job, instance) node_network_info)
+        tile: network link {device} is slow
         labels:
           severity: warning
         annotations:

@@ -105,6 +105,15 @@ groups:
           on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free_part})
           or ${open} and on (job, instance, device, alert_subject) ${free_part}
         removed: ${unmounted}
+        tile: "{filesystem} is full"
+        graph:
+          title: Free space
+          unit: B
+          hours: 168
+          labels: [instance, device]
+          value: min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})
+          threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * ${percent_free} / 100, ${gibibytes} * 2^30)
+        placeholders: {NODE: host_name}
         labels:
           severity: critical
         annotations:
@@ -151,6 +160,14 @@ groups:
           on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free_part})
           or ${open} and on (job, instance, device, alert_subject) ${free_part}
         removed: ${unmounted}
+        tile: "{filesystem} is nearly full"
+        graph:
+          title: Free space
+          unit: B
+          hours: 168
+          labels: [instance, device]
+          value: min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})
+          threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * (1 - ${percent} / 100), ${gibibytes} * 2^30)
         labels:
           severity: warning
         annotations:
@@ -182,6 +199,7 @@ groups:
           on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${inodes})
           or ${open} and on (job, instance, device, alert_subject) ${inodes}
         removed: ${unmounted}
+        tile: "{filesystem} has too many files"
         labels:
           severity: warning
         annotations:
@@ -208,6 +226,8 @@ groups:
         identity: [job, instance, mountpoint]
         healthy: host_filesystem_mounted or host_filesystem_size_bytes
         removed: ${not_listed} and on (job, instance) host_filesystem_mounted
+        tile: "{filesystem} cannot be used"
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -228,6 +248,8 @@ groups:
         identity: [job, instance, mountpoint]
         healthy: host_filesystem_became_readonly
         removed: ${not_listed}
+        tile: "{filesystem} is read-only"
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -266,6 +288,7 @@ groups:
           on (job, instance, alert_subject) (${serials} and on (job, instance, device) ${assessed})
           or ${open} and on (job, instance, device, alert_subject) ${assessed}
         removed: ${disk_gone}
+        tile: "{disk}: failing"
         labels:
           severity: warning
         annotations:

@@ -81,6 +81,8 @@ groups:
           unless on (job, instance, alert_subject) ${mounts}
           unless on (job, instance, device, alert_subject) house_filesystem_errors
           unless on (instance, alert_subject) label_replace(host_filesystem_mounted == 0, "alert_subject", "$1", "mountpoint", "(.*)")
+        tile: "{filesystem} has errors"
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -105,6 +107,7 @@ groups:
         identity: [job, instance]
         healthy: house_ecc_reported
         removed: on (job, instance) gjallarhorn_build_info
+        tile: memory errors go unnoticed
         labels:
           severity: warning
         annotations:
@@ -129,6 +132,7 @@ groups:
         identity: [ups]
         healthy: ${power_known}
         removed: ${ups_gone}
+        tile: power cut
         labels:
           severity: critical
         annotations:
@@ -155,6 +159,13 @@ groups:
         identity: [ups]
         healthy: ${power_known}
         removed: ${ups_gone}
+        tile: battery nearly empty
+        graph:
+          title: Battery charge
+          unit: "%"
+          hours: 2
+          labels: [ups]
+          value: 100 * min(house_ups_battery_charge_ratio{@})
         labels:
           severity: critical
         annotations:
@@ -178,6 +189,7 @@ groups:
         identity: [ups]
         healthy: ${ups_status}
         removed: ${ups_gone}
+        tile: battery is worn out
         labels:
           severity: warning
         annotations:
@@ -204,6 +216,7 @@ groups:
         identity: [ups]
         healthy: ${ups_status}
         removed: ${ups_gone}
+        tile: protects nothing
         labels:
           severity: warning
         annotations:
@@ -226,6 +239,7 @@ groups:
         identity: [job, instance, ups]
         healthy: house_ups_up
         removed: on (job, instance) gjallarhorn_build_info
+        tile: UPS cannot be read
         labels:
           severity: warning
         annotations:
@@ -251,6 +265,7 @@ groups:
         identity: []
         healthy: ${gateway} or ${internet} == 1
         removed: ${probes_gone}
+        tile: gateway does not answer
         labels:
           severity: warning
         annotations:
@@ -276,6 +291,7 @@ groups:
         healthy: ${internet}
         answers: ${internet}
         removed: ${probes_gone}
+        tile: no internet
         labels:
           severity: warning
         annotations:
@@ -300,6 +316,7 @@ groups:
         identity: []
         healthy: ${dns}
         removed: ${probes_gone}
+        tile: names are not resolved
         labels:
           severity: warning
         annotations:
@@ -329,6 +346,7 @@ groups:
         removed: |-
           ${website_gone}
           or ${open} and on (target) house_website_login_only
+        tile: "{target} is down"
         labels:
           severity: warning
         annotations:
@@ -355,6 +373,7 @@ groups:
           on () gjallarhorn_build_info
           unless on (target) ${ports}
           ${all_answer}
+        tile: "{target} is down"
         labels:
           severity: warning
         annotations:
@@ -385,6 +404,7 @@ groups:
         identity: [target]
         healthy: ${certificate_days}
         removed: ${website_gone}
+        tile: renew the certificate of {target}
         labels:
           severity: warning
         annotations:

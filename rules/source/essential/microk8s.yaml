@@ -62,6 +62,7 @@ groups:
         while: max by (cluster) (quorum_api_server_ready ${joined}) == 0
         identity: [cluster]
         healthy: quorum_api_server_ready ${joined}
+        tile: Kubernetes is down
         labels:
           severity: critical
         annotations:
@@ -98,6 +99,8 @@ groups:
         removed: |-
           on (cluster) quorum_kubernetes_node_ready
           unless on (cluster, node) quorum_kubernetes_info{duty="control_plane"}
+        tile: Kubernetes is down on {node}
+        placeholders: {NODE: node}
         labels:
           severity: warning
         annotations:
@@ -129,6 +132,8 @@ groups:
         identity: [cluster, node]
         healthy: quorum_kubernetes_node_ready
         removed: ${node_removed}
+        tile: Node {node} is not ready
+        placeholders: {NODE: node}
         labels:
           severity: warning
         annotations:
@@ -157,6 +162,7 @@ groups:
         identity: [node]
         healthy: kube_node_spec_unschedulable == 0 or kube_node_spec_unschedulable and on () kube_pod_info and on () ${claims}
         removed: on () kube_node_spec_unschedulable unless on (node) kube_node_spec_unschedulable
+        tile: is drained, pods wait for it
         labels:
           severity: warning
         annotations:
@@ -180,6 +186,7 @@ groups:
         condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
         identity: [cluster]
         healthy: ${minors} ${joined}
+        tile: upgrade is unfinished
         labels:
           severity: warning
         annotations:
@@ -202,6 +209,7 @@ groups:
         expr: min by (cluster) (quorum_kubernetes_version_supported) == 0
         identity: [cluster]
         healthy: quorum_kubernetes_version_supported and on (job, instance) quorum_kubernetes_node_ready ${joined}
+        tile: versions are too far apart
         labels:
           severity: warning
         annotations:
@@ -232,6 +240,8 @@ groups:
         identity: [cluster, node]
         healthy: quorum_kubernetes_node_matches == 1 ${joined}
         removed: ${node_removed}
+        tile: "{node} is no working member"
+        placeholders: {NODE: node}
         labels:
           severity: warning
         annotations:
@@ -259,6 +269,8 @@ groups:
         identity: [cluster, node]
         healthy: quorum_kubernetes_labels_ok ${joined}
         removed: ${node_removed}
+        tile: "{node} has a wrong role label"
+        placeholders: {NODE: node}
         labels:
           severity: warning
         annotations:

@@ -24,6 +24,7 @@ groups:
           node_conformity_ok{check="swap_off"}
           and on (job, instance) (node_conformity_ok{check="swap_stays_off"} or node_conformity_info unless on (job, instance) ${unread})
         removed: ${check_ignored}
+        tile: swap is on
         labels:
           severity: warning
         annotations:
@@ -54,6 +55,7 @@ groups:
           # The check that failed has to be among those that pass.
           unless on (job, instance) (last_over_time(${hostname_checks}[1d]) == 0 unless on (job, instance, check) ${hostname_checks})
         removed: ${check_ignored}
+        tile: has another name in the cluster
         labels:
           severity: warning
         annotations:
@@ -83,6 +85,8 @@ groups:
         identity: [job, instance]
         healthy: node_conformity_ok{check="cgroup_memory"} == 1
         removed: ${check_ignored}
+        tile: memory cgroup is off
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -103,6 +107,7 @@ groups:
         identity: [job, instance]
         healthy: node_conformity_ok{check="swap_stays_off"}
         removed: ${check_ignored}
+        tile: swap returns after a reboot
         labels:
           severity: info
         annotations:
@@ -127,6 +132,7 @@ groups:
           # A host that is switched off still has its id.
           unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) and on (job, instance) up unless on (instance) ${machine_ids})
         removed: on () up unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) and on (job, instance) up)
+        tile: hosts share a machine-id
         labels:
           severity: warning
         annotations:

@@ -45,6 +45,17 @@ groups:
           rpi_throttle_events_total{condition="under_voltage"}
           and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
           or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
+        tile: weak power supply
+        graph:
+          title: Supply voltage
+          unit: V
+          hours: 6
+          labels: [instance]
+          # A dip between two points of the graph is shown.
+          value: min(min_over_time(rpi_supply_volts{@}[90s]) or min without () (rpi_supply_volts{@}))
+          # The firmware has this threshold.
+          threshold: "4.63"
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -79,6 +90,7 @@ groups:
         healthy: |-
           ${reset} and on (job, instance) ${last} == 2
           or ${dropped} unless on (job, instance) ${last} == 2
+        tile: voltage has dropped once
         labels:
           severity: info
         annotations:
@@ -117,6 +129,14 @@ groups:
           unless on (job, instance) (
             ${soft_limit} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) ${temperature})
           )
+        tile: CPU is slowed down
+        graph:
+          title: CPU temperature
+          unit: °C
+          hours: 6
+          labels: [instance]
+          value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -164,6 +184,17 @@ groups:
           ) - ${clears_degrees_below}
         identity: [job, instance]
         healthy: ${temperature}
+        tile: too hot
+        graph:
+          title: CPU temperature
+          unit: °C
+          hours: 6
+          labels: [instance]
+          value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+          threshold: >-
+            min(rpi_temperature_limit_celsius{@,limit="throttle_hard"}) - 1
+            or group(rpi_throttle_active{@,condition="throttled"}) * 84
+            or group(rpi_temperature_celsius{@}) * ${celsius_without_firmware}
         labels:
           severity: warning
         annotations:
@@ -191,6 +222,7 @@ groups:
         identity: [job, instance, fan]
         healthy: rpi_fan_stalled
         removed: on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
+        tile: fan is not spinning
         labels:
           severity: warning
         annotations:
@@ -212,6 +244,8 @@ groups:
         identity: [job, instance]
         healthy: rpi_fan_expected == 1
         removed: rpi_fan_expected == 0
+        tile: fan was not detected
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -233,6 +267,14 @@ groups:
         identity: [job, instance]
         healthy: rpi_rtc_battery_volts > 0.5
         removed: rpi_rtc_battery_volts <= 0.5
+        tile: clock battery is low
+        graph:
+          title: Voltage of the clock's battery
+          unit: V
+          hours: 336
+          labels: [instance]
+          value: min(rpi_rtc_battery_volts{@})
+          threshold: ${volts}
         labels:
           severity: info
         annotations:

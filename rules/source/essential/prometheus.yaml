@@ -13,6 +13,7 @@ groups:
           label_replace(absent(up) and on () last_over_time(up[100y] offset -100y1m), "cause", "clock", "", "")
           or on () absent(up)
         remembered: false
+        tile: Prometheus has trouble storing data
         labels:
           severity: critical
         annotations:
@@ -66,6 +67,7 @@ groups:
         removed: |-
           on (job, instance) alertmanager_notifications_failed_total
           unless on (job, instance, integration) alertmanager_notifications_failed_total
+        tile: Alertmanager cannot send
         labels:
           severity: warning
         annotations:

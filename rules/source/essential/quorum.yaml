@@ -121,6 +121,7 @@ groups:
           or group by (cluster) (quorum_certificate_info)
         # Its cluster has another name now.
         removed: on (job, instance) (quorum_members unless on (job, instance, cluster) ${open})
+        tile: a node is a cluster of its own
         labels:
           severity: warning
         annotations:
@@ -170,6 +171,7 @@ groups:
         healthy: |-
           quorum_margin and on (cluster) quorum_leader_confirmed
           ${without_unjoined}
+        tile: no quorum
         labels:
           severity: critical
         annotations:
@@ -201,6 +203,7 @@ groups:
         expr: max by (cluster, alarm) (quorum_alarm) == 1
         identity: [cluster, alarm]
         healthy: quorum_alarm
+        tile: etcd has raised an alarm
         labels:
           severity: critical
         annotations:
@@ -229,6 +232,7 @@ groups:
         identity: [cluster]
         healthy: quorum_failures_tolerable > 0
         removed: max by (cluster) (quorum_voters) < 3
+        tile: can lose 0 more nodes
         labels:
           severity: critical
         annotations:
@@ -274,6 +278,7 @@ groups:
           and on (cluster) (last_over_time(quorum_worker_info[1d]) unless on (cluster, node) quorum_own_member_info)
         identity: [cluster]
         healthy: quorum_ha and on (cluster) quorum_voters and on (cluster) quorum_members
+        tile: HA is off
         labels:
           severity: warning
         annotations:
@@ -309,6 +314,7 @@ groups:
           max by (cluster) (quorum_ha) == 0
         identity: [cluster]
         healthy: quorum_ha_reported and on (cluster) quorum_ha
+        tile: status says HA, but a voter is down
         labels:
           severity: warning
         annotations:
@@ -338,6 +344,7 @@ groups:
           max by (cluster) (quorum_voters)
         identity: [cluster]
         healthy: quorum_voters_online and on (cluster) quorum_voters
+        tile: a voter is down
         labels:
           severity: warning
         annotations:
@@ -376,6 +383,8 @@ groups:
         removed: |-
           on (cluster) quorum_member_info
           unless on (cluster, node) quorum_member_info
+        tile: member {node} is down
+        placeholders: {NODE: node, remove-node ADDRESS: address}
         labels:
           severity: warning
         annotations:
@@ -392,6 +401,8 @@ groups:
             {{- if not (${etcd}) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address }}.{{ end }}{{ end }}
           description: >-
             A member without a vote is not responding. It cannot take the place of a voter that fails.
+          address: >-
+            {{ if not (${etcd}) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ end }}{{ end }}
           runbook_url: /runbooks/GhostMember
 
       - alert: CertExpiring
@@ -409,6 +420,7 @@ groups:
             last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + ${days} * 86400
             and on (job, instance) up unless on (instance) quorum_certificate_not_after_timestamp_seconds
           )
+        tile: renew {file}
         labels:
           severity: warning
         annotations:
@@ -469,6 +481,8 @@ groups:
             count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
             and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
           )
+        tile: a voter does not keep up
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -508,6 +522,7 @@ groups:
         while: ${log_growth} == 0
         identity: [cluster]
         healthy: ${log_growth} > 0
+        tile: datastore accepts no writes
         labels:
           severity: critical
         annotations:

@@ -53,6 +53,10 @@ groups:
         {{ (first .).Labels.steps }}{{ else }}run `sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
         {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}
         have the RAID controller rebuild it on{{ else }}copy what is on it to{{ end }} a new disk{{ end }}
+      # For the commands of a runbook.
+      in_pool: query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)
+      guid: '{{ range ${in_pool} }}{{ .Labels.guid }}{{ end }}'
+      new_device: '{{ range ${in_pool} }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}'
       about: >-
         {{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }}
@@ -89,6 +93,8 @@ groups:
         identity: [job, instance, serial]
         healthy: smart_disk_failing == 0 ${named}
         removed: ${disk_gone}
+        tile: "{disk}: failing"
+        placeholders: {POOL: pool, OLD: guid, NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -105,6 +111,8 @@ groups:
           action: Check that there is a good backup of the disk (${name}). Then ${replace}.
           description: >-
             Disks that report this often stop within days or weeks.${about} Its report: `sudo smartctl -iHA ${smartctl}`.
+          guid: ${guid}
+          new_device: ${new_device}
           runbook_url: /runbooks/SmartDiskFailing
 
       - alert: SmartDiskGone
@@ -121,6 +129,7 @@ groups:
         removed: |-
           on (job, instance) (smart_disks_gone == 0 or count by (job, instance) (smart_disk_gone_timestamp_seconds))
           unless on (job, instance, serial) smart_disk_gone_timestamp_seconds
+        tile: "{disk}: gone"
         labels:
           severity: warning
         annotations:
@@ -157,6 +166,8 @@ groups:
         identity: [job, instance, serial]
         healthy: ${media_errors} ${named}
         removed: ${disk_gone}
+        tile: "{disk}: bad sectors"
+        placeholders: {POOL: pool, OLD: guid, NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -176,6 +187,8 @@ groups:
             The disk cannot read some sectors, or has counted new errors within three days
             {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}
             {{- if $place }},{{ else }}. In all:{{ end }} {{ printf "%.0f" $count.Value }} {{ $count.Labels.kind }}{{ end }}.${about}
+          guid: ${guid}
+          new_device: ${new_device}
           runbook_url: /runbooks/SmartErrorsGrowing
 
       - alert: SmartErrorsOld
@@ -188,6 +201,7 @@ groups:
         identity: [job, instance, serial]
         healthy: ${old_errors} ${named}
         removed: ${disk_gone}
+        tile: "{disk}: old errors"
         labels:
           severity: info
         annotations:
@@ -218,6 +232,8 @@ groups:
         identity: [job, instance, serial]
         healthy: ${cable_errors} ${named}
         removed: ${disk_gone}
+        tile: "{disk}: check cable"
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -240,6 +256,8 @@ groups:
         identity: [job, instance, serial]
         healthy: smart_disk_wear_ratio ${named}
         removed: ${disk_gone}
+        tile: "{disk}: worn"
+        placeholders: {POOL: pool, OLD: guid, NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -248,6 +266,8 @@ groups:
           action: Plan to replace the disk (${name}). Within the next weeks, ${replace}.
           description: >-
             This SSD has used {{ $value }} % of the writes that it is made for. It may work for longer, or become read-only.${about}
+          guid: ${guid}
+          new_device: ${new_device}
           runbook_url: /runbooks/SmartDiskWorn
 
       - alert: SmartDiskHot
@@ -270,6 +290,16 @@ groups:
         identity: [job, instance, serial]
         healthy: smart_disk_temperature_celsius ${named}
         removed: ${disk_gone}
+        tile: "{disk}: hot"
+        graph:
+          title: Disk temperature
+          unit: °C
+          hours: 24
+          labels: [instance, serial]
+          value: max(smart_disk_temperature_celsius{@})
+          threshold: >-
+            clamp_max(group(smart_disk_info{@,medium="hdd"}) * ${hard_disk_celsius}, ${celsius})
+            or group(smart_disk_temperature_celsius{@}) * ${celsius}
         labels:
           severity: warning
         annotations:
@@ -311,6 +341,7 @@ groups:
           time() - smart_disk_read_timestamp_seconds < 86400
           and on (job, instance, serial) smart_disk_state{state!="failed"} ${named}
         removed: ${disk_gone}
+        tile: "{disk}: no SMART data"
         labels:
           severity: warning
         annotations:

@@ -93,6 +93,8 @@ groups:
         healthy: ${exporters}
         answers: ${exporters}
         removed: on () up
+        tile: no answer
+        placeholders: {HOST: host}
         labels:
           severity: critical
         annotations: &exporter_down
@@ -179,6 +181,8 @@ groups:
         identity: [job, instance, role]
         healthy: gjallarhorn_role_active == 1
         removed: ${role_forgotten}
+        tile: answers without its role {role}
+        placeholders: {HOST: host, NODE: host_name}
         labels:
           severity: critical
         annotations:
@@ -248,6 +252,7 @@ groups:
         healthy: on (job, instance) host_name_info unless on (job, instance, nodename) host_name_info
         # The new name has become the usual one.
         removed: on (job, instance) host_name_info
+        tile: another machine has its address
         labels:
           severity: warning
         annotations:
@@ -272,6 +277,8 @@ groups:
         identity: [job, instance, role, source]
         healthy: ${source_answers}
         removed: ${source_gone}
+        tile: "{role} does not respond"
+        placeholders: {NODE: host_name}
         labels:
           severity: critical
         annotations:
@@ -354,6 +361,8 @@ groups:
           # After a restart of the exporter, every item has to be tried first.
           unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
         removed: ${source_gone}
+        tile: no {role} data
+        placeholders: {ROLE: role}
         labels:
           severity: warning
         annotations:
@@ -380,6 +389,8 @@ groups:
         identity: [job, instance, role, source]
         healthy: gjallarhorn_source_state
         removed: ${source_gone}
+        tile: helper for {role} has died
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -403,6 +414,7 @@ groups:
         identity: [job, instance, role]
         healthy: gjallarhorn_series_dropped
         removed: on (job, instance) gjallarhorn_build_info
+        tile: too much {role} data to watch
         labels:
           severity: warning
         annotations:
@@ -427,6 +439,7 @@ groups:
         healthy: gjallarhorn_config_refused
         # A downgrade.
         removed: on (job, instance) gjallarhorn_build_info
+        tile: exporter's configuration is wrong
         labels:
           severity: warning
         annotations:
@@ -470,6 +483,7 @@ groups:
         removed: |-
           on (job, instance) prometheus_rule_evaluation_failures_total
           unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total
+        tile: alert rules fail
         labels:
           severity: warning
         annotations:
@@ -545,6 +559,7 @@ groups:
         while: 1 - gjallarhorn_router_delivery_up == 1
         identity: [job, instance]
         healthy: ${routers}
+        tile: alert router does not deliver
         labels:
           severity: critical
         annotations:
@@ -585,6 +600,7 @@ groups:
         identity: [job, instance, target]
         healthy: gjallarhorn_router_oldest_undelivered_seconds
         removed: ${target_gone}
+        tile: messages to {target} are late
         labels:
           severity: warning
         annotations:
@@ -606,6 +622,7 @@ groups:
         identity: [job, instance, target]
         healthy: gjallarhorn_router_target_up
         removed: ${target_gone}
+        tile: "{target} rejects all messages"
         labels:
           severity: warning
         annotations:
@@ -630,6 +647,7 @@ groups:
         identity: [job, instance]
         healthy: gjallarhorn_router_heartbeat_up
         removed: on (job, instance) (gjallarhorn_router_journal_up unless on (job, instance) gjallarhorn_router_heartbeat_up)
+        tile: heartbeat does not arrive
         labels:
           severity: warning
         annotations:
@@ -648,6 +666,7 @@ groups:
         expr: min by (job, instance) (gjallarhorn_router_journal_up) == 0
         identity: [job, instance]
         healthy: gjallarhorn_router_journal_up
+        tile: alert router cannot write to disk
         labels:
           severity: warning
         annotations:
@@ -676,6 +695,7 @@ groups:
         healthy: |-
           gjallarhorn_router_dead_letters_total
           and on (job, instance) gjallarhorn_router_dead_letters_total offset 15m
+        tile: messages were not delivered
         labels:
           severity: warning
         annotations:

@@ -9,6 +9,7 @@ groups:
         * on (job, instance, pool, vdev) group_left (name, serial)
         topk by (job, instance, pool, vdev) (1, zfs_disk_info)
       guids: label_replace(zfs_disk_info, "alert_subject", "$1", "guid", "(.*)")
+      in_pool: query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)
     rules:
       - alert: ZfsDiskLagging
         # A disk that wakes up is slow in one window of the exporter. Such windows must not add up to an hour, so the time only counts
@@ -34,6 +35,8 @@ groups:
           or ${open} and on (job, instance, pool) zfs_disk_info
           unless on (job, instance, pool, vdev) zfs_disk_info
           unless on (alert_subject) (${guids} unless on (alert_subject) vector(1))
+        tile: "{disk}: slow"
+        placeholders: {POOL: pool, OLD: guid}
         labels:
           severity: warning
         annotations:
@@ -51,4 +54,10 @@ groups:
           description: >-
             This disk keeps taking at least ${times} times as long as the other disks of its vdev. It slows down the whole
             pool, and may be about to fail.
+          guid: >-
+            ${current_labels}
+            {{ range ${in_pool} }}{{ .Labels.guid }}{{ end }}
+          new_device: >-
+            ${current_labels}
+            {{ range ${in_pool} }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}
           runbook_url: /runbooks/ZfsDiskLagging

@@ -94,6 +94,9 @@ groups:
         {{- end }}
         {{- else }}See which disk failed and why: `sudo zpool status {{ $pool }}`. Replace it: `sudo zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
         {{- end }}
+      # For the commands of a runbook: the new disk, partition or mapped device in place of the disk that is the dot.
+      new_device: '{{ reReplaceAll "^.* " "" .Labels.replace }}'
+      is_about_first: match "replace|spared|online|import" $step
       # The guids of the disks that have failed and whose `vdev` matches $below. Another one rings, also while the alert fires.
       failed: >-
         ${here}
@@ -166,6 +169,8 @@ groups:
           zfs_pool_state{state="suspended"}
           unless on (job, instance, pool) ${out_of_service}
         removed: ${pool_away}
+        tile: all writes have stopped
+        placeholders: {POOL: pool, NODE: host_name}
         labels:
           severity: critical
         annotations:
@@ -226,6 +231,8 @@ groups:
           ${pool_removed}
           or ${open} and on (job, instance) zfs_up == 1
           unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
+        tile: cannot be opened
+        placeholders: {POOL: pool}
         labels:
           severity: critical
         annotations:
@@ -256,6 +263,8 @@ groups:
         identity: [job, instance, pool]
         healthy: zfs_pool_txg_syncing_seconds
         removed: ${pool_away}
+        tile: is not responding
+        placeholders: {POOL: pool, NODE: host_name}
         labels:
           severity: critical
         annotations:
@@ -283,6 +292,8 @@ groups:
           on (job, instance) zfs_up == 1
           unless on (job, instance, pool) zfs_pool_expected
           or ${open} and on (job, instance) gjallarhorn_role_expected{role="zfs"} == 0
+        tile: is not imported
+        placeholders: {POOL: pool}
         labels:
           severity: critical
         annotations:
@@ -305,6 +316,8 @@ groups:
         identity: [job, instance, pool]
         healthy: zfs_pool_removed_timestamp_seconds or zfs_pool_state
         removed: on (job, instance) zfs_up == 1
+        tile: was exported or destroyed
+        placeholders: {POOL: pool}
         labels:
           severity: info
         annotations:
@@ -338,6 +351,8 @@ groups:
           or ${open} and on (job, instance, pool) (zfs_pool_redundancy_remaining and on (job, instance, pool) zfs_vdev_redundancy_designed)
           unless on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
         removed: ${pool_removed}
+        tile: lost {lost}
+        placeholders: {POOL: pool, OLD: guid, POOL DISK: guid}
         labels:
           severity: critical
         annotations:
@@ -363,6 +378,12 @@ groups:
             {{ $below := print $labels.vdev "/.*" }}${repairs}
             If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.
             ${repair_list}
+          guid: >-
+            {{ $below := print $labels.vdev "/.*" }}${repairs} ${first}
+            {{ if ${is_about_first} }}{{ range $first }}{{ .Labels.guid }}{{ end }}{{ end }}
+          new_device: >-
+            {{ $below := print $labels.vdev "/.*" }}${repairs} ${first}
+            {{ if ${is_about_first} }}{{ range $first }}${new_device}{{ end }}{{ end }}
           runbook_url: /runbooks/ZfsRedundancyExhausted
           subjects: >-
             {{ $below := print $labels.vdev "/.*" }}${failed}
@@ -387,6 +408,8 @@ groups:
           zfs_pool_state{state="degraded"} == 0
           unless on (job, instance, pool) ${out_of_service}
         removed: ${pool_removed}
+        tile: lost {lost}
+        placeholders: {POOL: pool, OLD: guid, POOL DISK: guid}
         labels:
           severity: warning
         annotations:
@@ -425,6 +448,12 @@ groups:
             {{ $labels.pool }} {{ if ${uses_failed} }}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.
             {{- else }}is DEGRADED, but still serves all its data.{{ end }}
             ${repair_list}
+          guid: >-
+            {{ $below := ".*" }}${repairs} ${first}
+            {{ if ${is_about_first} }}{{ range $first }}{{ .Labels.guid }}{{ end }}{{ end }}
+          new_device: >-
+            {{ $below := ".*" }}${repairs} ${first}
+            {{ if ${is_about_first} }}{{ range $first }}${new_device}{{ end }}{{ end }}
           runbook_url: /runbooks/ZfsPoolDegraded
           subjects: >-
             {{ $below := ".*" }}${failed}
@@ -438,6 +467,8 @@ groups:
         identity: [job, instance, pool]
         healthy: zfs_pool_data_errors
         removed: ${pool_removed}
+        tile: has damaged files
+        placeholders: {POOL: pool}
         labels:
           severity: critical
         annotations:
@@ -471,6 +502,8 @@ groups:
             or zfs_vdev_errors_total > 0 unless on (job, instance, pool, vdev) zfs_vdev_info
           )
         removed: ${pool_removed}
+        tile: errors on most disks
+        placeholders: {POOL: pool, NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -506,6 +539,8 @@ groups:
           on (job, instance, pool) zfs_vdev_errors_total
           and on (job, instance, pool) zfs_vdev_info
         removed: ${pool_removed}
+        tile: "{disk}: errors"
+        placeholders: {POOL: pool, OLD: guid}
         labels:
           severity: warning
         annotations:
@@ -526,6 +561,12 @@ groups:
             ${info}
             ${described} has had read, write or checksum errors
             {{ if ${has_earlier} }}that `zpool status` no longer shows{{ else }}since the pool was imported or last cleared{{ end }}. ZFS repaired what it could from the other disks.
+          guid: >-
+            ${info}
+            {{ if not (${most_have_errors}) }}{{ range $info }}{{ .Labels.guid }}{{ end }}{{ end }}
+          new_device: >-
+            ${info}
+            {{ if not (${most_have_errors}) }}{{ range $info }}${new_device}{{ end }}{{ end }}
           runbook_url: /runbooks/ZfsDeviceErrors
 
       - alert: ZfsDiskDropped
@@ -536,6 +577,8 @@ groups:
         # By the pool, because the disk may have been replaced.
         healthy: on (job, instance, pool) zfs_disk_drops
         removed: ${pool_removed}
+        tile: "{disk}: gone for a moment"
+        placeholders: {POOL: pool, NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -573,6 +616,8 @@ groups:
           and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
           and on (job, instance, pool) zfs_vdev_info
         removed: ${pool_removed}
+        tile: "{disk}: slow"
+        placeholders: {POOL: pool, OLD: guid}
         labels:
           severity: warning
         annotations:
@@ -589,6 +634,12 @@ groups:
             ${info}
             ${described} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took
             over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+          guid: >-
+            ${info}
+            {{ range $info }}{{ .Labels.guid }}{{ end }}
+          new_device: >-
+            ${info}
+            {{ range $info }}${new_device}{{ end }}
           runbook_url: /runbooks/ZfsDiskSlow
 
       - alert: ZfsSpareFailed
@@ -607,6 +658,8 @@ groups:
           on (job, instance, pool) zfs_vdev_state
           and on (job, instance, pool) zfs_vdev_info
         removed: ${pool_removed}
+        tile: "{disk}: spare has failed"
+        placeholders: {POOL: pool, OLD: guid, POOL DISK: guid}
         labels:
           severity: warning
         annotations:
@@ -628,6 +681,12 @@ groups:
             {{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool }} fails, nothing takes its place.
             {{- else }}The data of {{ $labels.pool }} is safe, reading it may be slower.{{ end }}
             {{- range $info }} Disk: ${facts}.{{ end }}
+          guid: >-
+            ${info}
+            {{ range $info }}{{ .Labels.guid }}{{ end }}
+          new_device: >-
+            ${info}
+            {{ range $info }}${new_device}{{ end }}
           runbook_url: /runbooks/ZfsSpareFailed
 
       - alert: ZfsResilverStalled
@@ -644,6 +703,8 @@ groups:
           or zfs_scan_active{function="resilver"} == 0
           or changes(zfs_scan_issued_bytes{function="resilver"}[15m]) > 0
         removed: ${pool_removed}
+        tile: resilver is stuck
+        placeholders: {POOL: pool}
         labels:
           severity: warning
         annotations:
@@ -680,6 +741,8 @@ groups:
           ${pool_removed}
           or ${open} and on (job, instance) zfs_up == 1
           unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
+        tile: scrub is overdue
+        placeholders: {POOL: pool}
         labels:
           severity: warning
         annotations:
@@ -709,6 +772,17 @@ groups:
         identity: [job, instance, pool]
         healthy: ${percent_full}
         removed: ${pool_away}
+        tile: nearly full
+        graph:
+          title: Space used
+          unit: "%"
+          hours: 336
+          labels: [instance, pool]
+          value: >-
+            100 * max(1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@}
+            or zfs_pool_allocated_bytes{@} / zfs_pool_size_bytes{@} unless last_over_time(zfs_pool_available_bytes{@}[1d]))
+          threshold: ${percent}
+        placeholders: {POOL: pool}
         labels:
           severity: warning
         annotations:
@@ -743,6 +817,17 @@ groups:
         identity: [job, instance, pool]
         healthy: ${percent_full}
         removed: ${pool_away}
+        tile: full, writes will soon fail
+        graph:
+          title: Space used
+          unit: "%"
+          hours: 48
+          labels: [instance, pool]
+          value: >-
+            100 * max(1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@}
+            or zfs_pool_allocated_bytes{@} / zfs_pool_size_bytes{@} unless last_over_time(zfs_pool_available_bytes{@}[1d]))
+          threshold: ${percent}
+        placeholders: {POOL: pool}
         labels:
           severity: critical
         annotations:

@@ -15,6 +15,8 @@ groups:
         identity: [exported_namespace, namespace, name]
         healthy: certmanager_certificate_renewal_timestamp_seconds
         removed: on () certmanager_certificate_renewal_timestamp_seconds
+        tile: certificate {name} is not renewed
+        placeholders: {NAMESPACE: own_namespace, NAME: name}
         labels:
           severity: warning
         annotations:

@@ -40,6 +40,7 @@ groups:
           on (job, instance, alert_subject) (${serials} and on (job, instance, device) ${sectors})
           or ${open} and on (job, instance, device, alert_subject) ${sectors}
         removed: ${disk_gone}
+        tile: "{disk}: bad sectors"
         labels:
           severity: warning
         annotations:

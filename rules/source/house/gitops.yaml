@@ -21,6 +21,8 @@ groups:
         removed: |-
           on () (flux_resource_info or gotk_resource_info)
           unless on (exported_namespace, name) (${flux_objects})
+        tile: Flux cannot apply {name}
+        placeholders: {NAMESPACE: exported_namespace, NAME: name}
         labels:
           severity: warning
         annotations:
@@ -41,6 +43,8 @@ groups:
         identity: [name]
         healthy: argocd_app_info{sync_status="Synced"}
         removed: on () argocd_app_info
+        tile: Argo CD cannot apply {name}
+        placeholders: {NAME: name}
         labels:
           severity: warning
         annotations:
@@ -63,6 +67,8 @@ groups:
         removed: |-
           on () sealed_secrets_controller_condition_info
           unless on (exported_namespace, namespace, name) sealed_secrets_controller_condition_info
+        tile: secret {name} cannot be decrypted
+        placeholders: {NAMESPACE: own_namespace, NAME: name}
         labels:
           severity: warning
         annotations:

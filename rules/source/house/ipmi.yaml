@@ -29,6 +29,7 @@ groups:
         removed: |-
           on (job, instance) ${bmc} == 1
           unless on (job, instance, id, name) (ipmi_sensor_state or ipmi_fan_speed_state)
+        tile: "{type} has a fault"
         labels:
           severity: warning
         annotations:
@@ -49,6 +50,7 @@ groups:
         expr: ${bmc} == 0
         identity: [job, instance]
         healthy: ${bmc}
+        tile: BMC cannot be read
         labels:
           severity: warning
         annotations:

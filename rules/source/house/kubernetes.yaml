@@ -49,6 +49,8 @@ groups:
         identity: [instance]
         healthy: ${ready_nodes} == 1
         removed: on () ${ready_nodes}
+        tile: Kubernetes has lost it
+        placeholders: {HOST: host, node NAME: instance, NODE: instance}
         labels:
           severity: warning
         annotations:
@@ -81,6 +83,7 @@ groups:
         removed: |-
           on () ${ready_nodes}
           unless on (instance) ${ready_nodes}
+        tile: Kubernetes stops its pods
         labels:
           severity: warning
         annotations:
@@ -113,6 +116,8 @@ groups:
         healthy: ${ready_pods} > 0
         answers: ${ready_pods}
         removed: ${app_gone}
+        tile: "{app} is down"
+        placeholders: {NAMESPACE: namespace}
         labels:
           severity: warning
         annotations:
@@ -144,6 +149,8 @@ groups:
         identity: [namespace, app]
         healthy: label_replace(kube_deployment_status_condition{condition="Progressing"}, "app", "$1", "deployment", "(.+)")
         removed: ${app_gone}
+        tile: update of {app} has failed
+        placeholders: {NAMESPACE: namespace, deployment NAME: app}
         labels:
           severity: warning
         annotations:
@@ -181,6 +188,8 @@ groups:
         removed: |-
           on () kube_pod_info
           unless on (namespace, pod) kube_pod_info
+        tile: "{pod} ran out of RAM"
+        placeholders: {NAMESPACE: namespace, NAME: pod}
         labels:
           severity: warning
         annotations:
@@ -227,6 +236,15 @@ groups:
         removed: |-
           on () kube_pod_info
           unless on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_info
+        tile: volume {persistentvolumeclaim} is nearly full
+        graph:
+          title: Free space
+          unit: B
+          hours: 168
+          labels: [persistentvolumeclaim, namespace]
+          value: min(kubelet_volume_stats_available_bytes{@})
+          threshold: clamp_max(min(kubelet_volume_stats_capacity_bytes{@}) * ${percent} / 100, ${gibibytes} * 2^30)
+        placeholders: {NAMESPACE: namespace, NAME: persistentvolumeclaim}
         labels:
           severity: warning
         annotations:
@@ -264,6 +282,8 @@ groups:
         removed: |-
           on () kube_pod_info
           unless on (namespace, cronjob) kube_cronjob_spec_suspend == 0
+        tile: CronJob {cronjob} fails
+        placeholders: {NAMESPACE: namespace, cronjob/NAME: cronjob}
         labels:
           severity: warning
         annotations:
@@ -297,6 +317,7 @@ groups:
           and on () coredns_dns_responses_total offset 3m
         # CoreDNS is no longer scraped.
         removed: on () up unless on () (up and on (job) present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
+        tile: cluster's DNS fails
         labels:
           severity: warning
         annotations:

@@ -19,6 +19,16 @@ groups:
         while: ${percent_free} < ${percent} + ${clears_above_by}
         identity: [job]
         healthy: ${percent_free}
+        tile: MinIO is nearly full
+        graph:
+          title: Free space
+          unit: "%"
+          hours: 168
+          labels: [job]
+          value: >-
+            100 * max(minio_cluster_capacity_usable_free_bytes{@} / minio_cluster_capacity_usable_total_bytes{@}
+            or minio_cluster_health_capacity_usable_free_bytes{@} / minio_cluster_health_capacity_usable_total_bytes{@})
+          threshold: ${percent}
         labels:
           severity: warning
         annotations:
@@ -40,6 +50,7 @@ groups:
         identity: [job]
         healthy: |-
           minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count
+        tile: MinIO has lost a drive
         labels:
           severity: warning
         annotations:

@@ -7,6 +7,7 @@ groups:
         expr: min by (job, instance) (prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful) == 0
         identity: [job, instance]
         healthy: prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful
+        tile: "{job} rejects its configuration"
         labels:
           severity: warning
         annotations:
@@ -32,6 +33,7 @@ groups:
         while: up == 0
         identity: [job, instance]
         healthy: up
+        tile: "{job} does not answer"
         labels:
           severity: warning
         annotations:

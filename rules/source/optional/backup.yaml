@@ -34,6 +34,7 @@ groups:
         removed: |-
           on () backup_target_info unless on (asset) backup_asset_needed_copies
           unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+        tile: "{asset} has too few copies"
         labels:
           severity: warning
         annotations:

@@ -16,6 +16,8 @@ groups:
         identity: [job, instance, check]
         healthy: node_conformity_ok
         removed: ${check_ignored}
+        tile: is not set up for Kubernetes
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:

@@ -23,6 +23,7 @@ groups:
         healthy: |-
           rpi_clock_measured_hertz{clock="arm"}
           and on (job, instance) rpi_clock_requested_hertz{clock="arm"}
+        tile: CPU is slowed down
         labels:
           severity: warning
         annotations:
@@ -46,6 +47,14 @@ groups:
         while: ${temperature} > ${celsius} - ${clears_below_by}
         identity: [job, instance]
         healthy: ${temperature}
+        tile: hot
+        graph:
+          title: CPU temperature
+          unit: °C
+          hours: 6
+          labels: [instance]
+          value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+          threshold: ${celsius}
         labels:
           severity: warning
         annotations:
@@ -69,6 +78,14 @@ groups:
         while: rpi_throttle_active{condition="soft_temperature_limit"} == 1
         identity: [job, instance]
         healthy: rpi_throttle_active{condition="soft_temperature_limit"}
+        tile: warm, CPU is slowed down
+        graph:
+          title: CPU temperature
+          unit: °C
+          hours: 6
+          labels: [instance]
+          value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+        placeholders: {NODE: host_name}
         labels:
           severity: info
         annotations:
@@ -92,6 +109,15 @@ groups:
         while: rpi_supply_volts < ${volts} + ${clears_above_by}
         identity: [job, instance]
         healthy: rpi_supply_volts
+        tile: voltage is low
+        graph:
+          title: Supply voltage
+          unit: V
+          hours: 6
+          labels: [instance]
+          # A dip between two points of the graph is shown.
+          value: min(min_over_time(rpi_supply_volts{@}[90s]) or min without () (rpi_supply_volts{@}))
+          threshold: ${volts}
         labels:
           severity: warning
         annotations:
@@ -111,6 +137,8 @@ groups:
         expr: rpi_psu_max_current_amperes < 5 unless on (job, instance) rpi_usb_max_current_enabled == 1
         identity: [job, instance]
         healthy: rpi_psu_max_current_amperes
+        tile: power supply limits USB
+        placeholders: {NODE: host_name}
         labels:
           severity: info
         annotations:
@@ -134,6 +162,7 @@ groups:
           time() - node_conformity_boot_timestamp_seconds < ${seconds}
         identity: [job, instance, cause]
         healthy: rpi_reset_cause and on (job, instance) node_conformity_boot_timestamp_seconds
+        tile: was reset by power or heat
         labels:
           severity: warning
         annotations:
@@ -161,6 +190,8 @@ groups:
         identity: [job, instance, role, source]
         healthy: gjallarhorn_source_up{role="pi"} == 1
         removed: gjallarhorn_source_up{role="pi"} == 0
+        tile: "{source} cannot be read"
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:
@@ -188,6 +219,8 @@ groups:
           ) > ${seconds}
         identity: [job, instance, role, source]
         healthy: gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
+        tile: voltage drops are not counted
+        placeholders: {NODE: host_name}
         labels:
           severity: warning
         annotations:

@@ -21,6 +21,7 @@ groups:
           and on (cluster) max by (cluster) (quorum_voters_online) < 3
         identity: [cluster]
         healthy: quorum_voters_online and on (cluster) quorum_members_online
+        tile: too few voters
         labels:
           severity: warning
         annotations:
@@ -50,6 +51,14 @@ groups:
           quorum_store_free_bytes < ${percent} / 100 * quorum_store_size_bytes
         identity: [job, instance]
         healthy: quorum_store_free_bytes and quorum_store_size_bytes
+        tile: datastore's disk is nearly full
+        graph:
+          title: Free space
+          unit: B
+          hours: 168
+          labels: [instance]
+          value: min(quorum_store_free_bytes{@})
+          threshold: clamp_min(min(quorum_store_size_bytes{@}) * ${percent} / 100, ${mebibytes} * 2^20)
         labels:
           severity: warning
         annotations:

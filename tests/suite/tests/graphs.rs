@@ -5,7 +5,7 @@ use std::net::TcpListener;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_engine::GraphSubject;
-use gjallarhorn_pages::graph::charts::{CHARTS, find};
+use gjallarhorn_pages::graph::charts::find;
 use gjallarhorn_rig::chain::{Prometheus, Router, Wiring};
 use gjallarhorn_rig::chat::{Fault, PERSON, Service};
 use gjallarhorn_rig::discord::{Limits, Peer};
@@ -203,12 +203,13 @@ fn a_prometheus_that_never_answers_holds_no_message_back() -> Result<()> {
 #[ignore = "needs Prometheus"]
 fn prometheus_takes_every_query_and_the_history_is_green_only_where_it_has_data() -> Result<()> {
     let (prometheus, known) = (prometheus()?, KnownMetrics::of_checkout()?);
-    for name in CHARTS.iter().flat_map(|chart| chart.alerts) {
+    let alerts = &gjallarhorn_daemon::catalogue::catalogue()?.alerts;
+    for (name, _) in alerts.iter().filter(|(_, entry)| entry.graph.is_some()) {
         let labels = ["instance", "ups", "job", "persistentvolumeclaim"]
             .map(|label| (label.to_owned(), "a\"\\\u{7f}\u{2028}😀".to_owned()));
         let labels = labels
             .into_iter()
-            .chain([("alertname".to_owned(), (*name).to_owned())])
+            .chain([("alertname".to_owned(), name.clone())])
             .collect();
         let (_, queries) = find(&GraphSubject {
             labels,

@@ -67,6 +67,8 @@ pub struct AlertDetails {
     pub subject: GraphSubject,
     /// Its labels without control and direction characters.
     pub shown_labels: Vec<(String, String)>,
+    /// Its annotations `address`, `guid` and `new_device`.
+    pub runbook_values: Labels,
     /// What it means.
     pub description: Option<String>,
     /// The first thing to do, with commands in backticks.
@@ -197,6 +199,10 @@ fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
             .labels
             .iter()
             .map(|(name, value)| (clean(name), clean(value)))
+            .collect(),
+        runbook_values: ["address", "guid", "new_device"]
+            .into_iter()
+            .filter_map(|name| Some((name.to_owned(), clean(alert.annotations.get(name)?))))
             .collect(),
         description: describe::description(alert),
         action: describe::action(alert),

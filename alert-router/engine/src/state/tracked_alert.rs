@@ -14,13 +14,16 @@ use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Status, grafana};
 
-/// The annotations that messages are made of. The others are not stored.
-const STORED_ANNOTATIONS: [&str; 12] = [
+/// The annotations that messages and pages are made of. The others are not stored.
+const STORED_ANNOTATIONS: [&str; 15] = [
     "action",
+    "address",
     "dashboard",
     "dashboard_url",
     "description",
+    "guid",
     "message",
+    "new_device",
     "nodes",
     "numbers",
     "over",

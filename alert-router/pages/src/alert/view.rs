@@ -216,7 +216,7 @@ impl Page<'_> {
         };
         let values = Values {
             labels: &alert.subject.labels,
-            action: alert.action.as_deref().unwrap_or_default(),
+            annotations: &alert.runbook_values,
         };
         let path = runbooks::own(alert.runbook_url.as_deref()?)?;
         runbooks::filled(path.rsplit('/').next()?, Some(values))

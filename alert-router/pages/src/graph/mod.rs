@@ -126,11 +126,12 @@ impl Graphs {
         Some(graph)
     }
 
-    async fn draw(&self, chart: &Chart, (queries, ended_at): Key) -> Result<Bytes, String> {
+    async fn draw(&self, chart: &'static Chart, (queries, ended_at): Key) -> Result<Bytes, String> {
         let _turn = self.turn.acquire().await;
         let now = self.shared.clock.now().secs();
-        let end = ended_at.map_or(now, |ended| now.min(ended.secs() + chart.seconds / 8));
-        let (start, step) = (end - chart.seconds, chart.seconds / STEPS);
+        let seconds = i64::from(chart.hours) * 3600;
+        let end = ended_at.map_or(now, |ended| now.min(ended.secs() + seconds / 8));
+        let (start, step) = (end - seconds, seconds / STEPS);
         let values = self.values(&queries.value, start, step).await?;
         if values.iter().all(Option::is_none) {
             return Err("no data".into());
@@ -145,8 +146,8 @@ impl Graphs {
             None => None,
         };
         let course = Course {
-            title: chart.title,
-            unit: chart.unit,
+            title: &chart.title,
+            unit: &chart.unit,
             start,
             step,
             values,

@@ -291,7 +291,11 @@ mod tests {
 
     #[test]
     fn every_value_has_its_placeholder_in_its_runbook() {
-        for (name, text) in values::rows().filter(|(name, _)| !name.ends_with('*')) {
+        let alerts = &gjallarhorn_daemon::catalogue::catalogue().unwrap().alerts;
+        let rows = alerts
+            .iter()
+            .flat_map(|(name, entry)| entry.placeholders.keys().map(move |text| (name, text)));
+        for (name, text) in rows {
             let runbook = RUNBOOKS.get_file(format!("{name}.md")).unwrap();
             let procedures = filled(name, None).unwrap().procedures;
             let mut parts = procedures.iter().map(|procedure| procedure.markdown);
@@ -322,7 +326,7 @@ mod tests {
         let labels = [("pool".into(), "usb".into())].into();
         let values = Values {
             labels: &labels,
-            action: "",
+            annotations: &[].into(),
         };
         let page = filled("ZfsPoolMissing", Some(values)).unwrap().html;
         let (runbook, procedure) = page.split_once(r#"<h2 id="import-a-pool">"#).unwrap();
@@ -339,7 +343,7 @@ mod tests {
             let labels = [("instance".into(), instance.into())].into();
             let values = Values {
                 labels: &labels,
-                action: "",
+                annotations: &[].into(),
             };
             let page = filled("StoreGap", Some(values)).unwrap().html;
             assert!(page.contains(file), "{page}");
@@ -357,9 +361,12 @@ mod tests {
         let mut labels: gjallarhorn_engine::Labels = labels
             .map(|(name, value)| (name.into(), value.into()))
             .into();
-        let html =
-            |name, labels: &_, action| filled(name, Some(Values { labels, action })).unwrap().html;
-        let page = html("ZfsPoolDegraded", &labels, "`zpool replace tank OLD NEW`");
+        let html = |name, labels: &_, annotations: &[(&str, &str)]| {
+            let pairs = annotations.iter();
+            let annotations = &pairs.map(|&(name, text)| (name.into(), text.into())).collect();
+            filled(name, Some(Values { labels, annotations })).unwrap().html
+        };
+        let page = html("ZfsPoolDegraded", &labels, &[("guid", "")]);
         assert!(
             page.contains(
                 "zpool replace <var title=\"POOL\">&#39;my tank&#39;</var> <mark>OLD</mark> /dev"
@@ -367,15 +374,15 @@ mod tests {
             "{page}"
         );
         assert!(
-            !html("BackupPaused", &labels, "").contains("<var")
-                && !html("UpgradeUnfinished", &labels, "").contains("<var")
+            !html("BackupPaused", &labels, &[]).contains("<var")
+                && !html("UpgradeUnfinished", &labels, &[]).contains("<var")
         );
 
         labels.insert("pool".into(), "tank".into());
         let page = html(
             "ZfsPoolDegraded",
             &labels,
-            "`zpool replace tank 91 /dev/disk/by-id/NEW`, or `zpool online tank 91`.",
+            &[("guid", "91"), ("new_device", "/dev/disk/by-id/NEW")],
         );
         for part in [
             "<var title=\"OLD\">91</var> /dev/disk/by-id/<mark>NEW",
@@ -384,21 +391,15 @@ mod tests {
         ] {
             assert!(page.contains(part), "{part} in {page}");
         }
-        let action = "`zpool replace boot 90 /dev/disk/by-id/NEW-part2` and `zpool replace tank 91 /dev/disk/by-id/NEW-part3`";
-        let page = html("ZfsPoolDegraded", &labels, action);
+        let part = [("guid", "91"), ("new_device", "/dev/disk/by-id/NEW-part3")];
+        let page = html("ZfsPoolDegraded", &labels, &part);
         assert!(
             page.contains("91</var> /dev/disk/by-id/<mark>NEW</mark>-part3"),
             "{page}"
         );
-        for action in [
-            "`zpool replace tank 91 NEW` `zpool online tank 92`",
-            "`zpool replace other 91 NEW`",
-        ] {
-            assert!(
-                !html("ZfsPoolDegraded", &labels, action).contains(">91<"),
-                "{action}"
-            );
-        }
+        let hostile = [("guid", "91; reboot"), ("new_device", "/dev/a; reboot")];
+        let page = html("ZfsPoolDegraded", &labels, &hostile);
+        assert!(!page.contains("; reboot"), "{page}");
     }
 
     #[test]

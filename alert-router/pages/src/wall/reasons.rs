@@ -1,7 +1,8 @@
-//! Why a tile is yellow or red: the alerts about it. `reasons.txt` has a few words for each.
+//! Why a tile is yellow or red: the alerts about it. Each has a few words in its `tile`.
 
 use std::cmp::Reverse;
 
+use gjallarhorn_daemon::catalogue;
 use gjallarhorn_daemon::text::{first_names, printable, spaced};
 use gjallarhorn_engine::{FiringGroup, GroupId, Labels, Severity};
 
@@ -10,7 +11,6 @@ use super::tile::{Alert, label};
 use super::words::name;
 use crate::facts::problems::{page_path, without_mark};
 
-pub(super) const WORDS: &str = include_str!("reasons.txt");
 /// The most reasons on a tile.
 const SHOWN: usize = 2;
 /// The most characters of one.
@@ -81,9 +81,8 @@ impl Reasons<'_> {
 
     fn words(&self, alert: &Labels) -> String {
         let name = label(alert, "alertname");
-        let of_it = |line: &'static str| line.strip_prefix(name)?.strip_prefix(' ');
         // The alert of another project has only its name.
-        let Some(template) = WORDS.lines().find_map(of_it) else {
+        let Some(template) = catalogue::entry(name).and_then(|entry| entry.tile.as_ref()) else {
             return spaced(name);
         };
         // Each second part is a placeholder.

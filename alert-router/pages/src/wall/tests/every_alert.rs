@@ -7,7 +7,6 @@ use gjallarhorn_daemon::names::without_port;
 use gjallarhorn_engine::{FiringGroup, Labels, Severity};
 use serde_json::{Value, json};
 
-use super::super::reasons::WORDS;
 use super::super::tile::label;
 use super::super::tiles::{Series, details, queries, tiles};
 use super::super::view::render;
@@ -167,14 +166,13 @@ fn the_subject_of_each_alert_is_not_green_and_says_why() {
 }
 
 #[test]
-fn each_alert_has_its_words_in_reasons_txt() {
+fn each_alert_has_its_words_for_a_tile() {
     let alerts = expected_alerts();
     let names = alerts.iter().map(|(labels, _)| label(labels, "alertname"));
     let names: BTreeSet<&str> = names.collect();
-    let lines = WORDS.lines().filter(|line| !line.starts_with('#'));
-    let listed: BTreeSet<&str> = lines
-        .filter_map(|line| Some(line.split_once(' ')?.0))
-        .collect();
+    let all = &gjallarhorn_daemon::catalogue::catalogue().unwrap().alerts;
+    let with_words = all.iter().filter(|(_, entry)| entry.tile.is_some());
+    let listed: BTreeSet<&str> = with_words.map(|(name, _)| name.as_str()).collect();
     assert_eq!(
         Vec::from_iter(names.symmetric_difference(&listed)),
         [&""; 0]
