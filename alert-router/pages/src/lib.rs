@@ -5,12 +5,12 @@
 //! after their paths. `mute` has the pages with a button that keeps an alert quiet. `frame` is what
 //! all pages share, and `facts` what several of them and the `weekly` report say.
 //!
-//! The pages are for phones and small displays (800×480). They load nothing, and only the wall has
-//! a script. A template escapes every value; `safe` is only for markup of this program. Pages link
+//! The pages are for phones and small displays (800×480). They load nothing, and are read without
+//! scripts. A template escapes every value; `safe` is only for markup of this program. Pages link
 //! to each other by paths that begin with `/`, and the server puts the path of `external_url`
 //! before these.
 //!
-//! The runbooks and the procedures of the manual are compiled into this crate, and no other.
+//! The runbooks and the manual are compiled into this crate, and no other.
 
 mod alert;
 mod facts;
@@ -32,9 +32,9 @@ use std::sync::Arc;
 use gjallarhorn_daemon::access::Access;
 use gjallarhorn_daemon::event_loop::EventSender;
 use gjallarhorn_daemon::shared::Shared;
-use gjallarhorn_service::http::{Answer, Head, HeaderValue, header};
+use gjallarhorn_service::http::{Answer, Head};
 
-use frame::frame;
+use frame::{frame, with_policy};
 use mute::hosts::Hosts;
 use wall::prometheus::Prometheus;
 
@@ -69,17 +69,9 @@ fn back_to_wall(head: &Head) -> Option<&'static str> {
 /// The answer that carries a page.
 #[must_use]
 pub(crate) fn answer(page: String) -> Answer {
-    const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-src 'self'; base-uri 'none'; \
+    const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-src 'self'; img-src 'self'; base-uri 'none'; \
                           form-action 'none'; frame-ancestors 'none'";
     with_policy(200, page, POLICY)
-}
-
-/// A page with its Content-Security-Policy.
-fn with_policy(status: u16, html: String, policy: &'static str) -> Answer {
-    Answer::html(status, html).with(
-        header::CONTENT_SECURITY_POLICY,
-        HeaderValue::from_static(policy),
-    )
 }
 
 /// A page with a form, which the other pages may not have.

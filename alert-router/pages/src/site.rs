@@ -83,6 +83,7 @@ impl AllPages {
             history::route(controls, &daemon.ledger),
             preview::route(shared, secrets),
             runbooks::route(),
+            runbooks::manual::route(),
         ];
 
         // These mute alerts, or let a person do so.

@@ -1,15 +1,22 @@
 //! What all HTML pages share: the style, the menu, and the frame around a page.
 //!
 //! `notice` is a page that says one thing, and `macros.html` has the parts of several templates.
+//! `frame.js` brings a display back to the wall from every page, and has the keys of the login.
 
 pub(crate) mod notice;
 
+use std::sync::LazyLock;
+
 use askama::Template;
-use gjallarhorn_daemon::access::key::ACTIONS_PATH;
-use gjallarhorn_engine::{Action, ActionLinks};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use gjallarhorn_service::http::{Answer, Head, HeaderValue, header};
+use sha2::{Digest, Sha256};
 
 /// The style of all pages; a test keeps it free of anything that would load.
 const STYLE: &str = include_str!("style.css");
+const SCRIPT: &str = concat!(include_str!("common.js"), include_str!("frame.js"));
+static SCRIPT_HASH: LazyLock<String> = LazyLock::new(|| hash(SCRIPT));
 
 /// Loads a page again after ten seconds.
 pub(crate) const AGAIN: Option<&str> = Some("10");
@@ -22,9 +29,6 @@ const MENU: [(&str, &str); 5] = [
     ("/preview", "Preview"),
     ("/runbooks", "Runbooks"),
 ];
-
-/// Where the links on the preview page lead.
-pub(crate) const EXAMPLE: &str = "/act/example";
 
 #[derive(Template)]
 #[template(path = "frame/frame.html")]
@@ -48,26 +52,27 @@ pub(crate) fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) 
     .to_string()
 }
 
-/// `html` with links that do nothing in place of the signed ones.
-#[must_use]
-pub(crate) fn without_signatures(html: &str) -> String {
-    let unsigned = |html: String, word: &str| {
-        let start = format!("{ACTIONS_PATH}/{word}/");
-        let mut parts = html.split(&start);
-        let first = parts.next().unwrap_or_default();
-        let rest = parts.map(|part| {
-            part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '/')
-        });
-        std::iter::once(first)
-            .chain(rest)
-            .collect::<Vec<_>>()
-            .join(EXAMPLE)
-    };
-    Action::ALL
-        .map(Action::word)
-        .into_iter()
-        .chain([ActionLinks::PAGE_WORD])
-        .fold(html.to_owned(), unsigned)
+/// The answer for a page of [`frame`]. `policy` is its Content-Security-Policy without scripts.
+pub(crate) fn with_policy(status: u16, html: String, policy: &str) -> Answer {
+    let policy = format!("{policy}; script-src {}; connect-src 'self'", *SCRIPT_HASH);
+    guarded(status, html, &policy)
+}
+
+/// The answer for a page with exactly this Content-Security-Policy.
+pub(crate) fn guarded(status: u16, html: String, policy: &str) -> Answer {
+    let nothing = HeaderValue::from_static("default-src 'none'");
+    let policy = HeaderValue::try_from(policy).unwrap_or(nothing);
+    Answer::html(status, html).with(header::CONTENT_SECURITY_POLICY, policy)
+}
+
+/// How a policy names a script or a style.
+pub(crate) fn hash(text: &str) -> String {
+    format!("'sha256-{}'", STANDARD.encode(Sha256::digest(text)))
+}
+
+/// Whether a link of the wall has led to this page.
+pub(crate) fn is_from_wall(head: &Head) -> bool {
+    head.query("from") == Some("wall")
 }
 
 #[cfg(test)]
@@ -77,7 +82,7 @@ mod tests {
     #[test]
     fn a_page_loads_nothing() {
         let page = frame("x", "/", AGAIN, "");
-        for word in ["url(", "@import", "src=", "<script", "http:"] {
+        for word in ["url(", "@import", "src=", "http:"] {
             assert!(!page.contains(word), "{word}");
         }
     }

@@ -1,6 +1,7 @@
 //! The content of a page that says one thing, or asks one question.
 
 use askama::Template;
+use gjallarhorn_service::http::Answer;
 
 /// A heading, and what follows it. All of it is plain text.
 #[derive(Default, Template)]
@@ -24,5 +25,14 @@ impl<'a> Notice<'a> {
             text,
             ..Notice::default()
         }
+    }
+
+    /// The answer for a path that leads nowhere. `link` has a path and its label.
+    pub(crate) fn not_found(heading: &'a str, link: (&'a str, &'a str)) -> Answer {
+        let notice = Notice {
+            link: Some(link),
+            ..Notice::new(heading, "")
+        };
+        crate::answer_with_form(404, "Not found", "", None, &notice.to_string())
     }
 }

@@ -123,35 +123,22 @@ impl Login {
         if self.access.is_logged_in(head) {
             redirect(&next(head))
         } else {
-            page(200, "", head)
+            page(200)
         }
     }
 
-    /// A key of the page adds a digit or deletes one. The last digit logs in.
     fn press(&self, request: &Request) -> Answer {
-        let (head, key) = (
-            &request.head,
-            field(request, "key").unwrap_or("enter".into()),
-        );
-        let typed = field(request, "code").unwrap_or_default() + key.as_ref();
-        let mut typed: String = typed
-            .chars()
-            .filter(char::is_ascii_digit)
-            .take(DIGITS)
-            .collect();
-        if key == "back" {
-            typed.pop();
-        }
-        if key != "enter" && typed.len() < DIGITS {
-            return page(200, &typed, head);
-        }
+        let head = &request.head;
+        let mut typed = field(request, "code").unwrap_or_default().into_owned();
+        typed.retain(|letter| letter.is_ascii_digit());
+
         let is_right = redeem(&mut self.code(), &typed, Instant::now());
         match self.access.cookie(head).filter(|_| is_right) {
             Some(cookie) => {
                 info!(peer = %head.peer.ip(), "a browser has logged in");
                 redirect(&next(head)).with(header::SET_COOKIE, cookie)
             }
-            None => page(403, "", head),
+            None => page(403),
         }
     }
 }
@@ -174,18 +161,16 @@ fn next(head: &Head) -> String {
 
 #[derive(Template)]
 #[template(path = "login/page.html")]
-struct Page<'a> {
-    typed: &'a str,
+struct Page {
     is_refused: bool,
 }
 
-fn page(status: u16, typed: &str, head: &Head) -> Answer {
+fn page(status: u16) -> Answer {
     let body = Page {
-        typed,
         is_refused: status == 403,
     }
     .to_string();
-    answer_with_form(status, "Log in", PATH, crate::back_to_wall(head), &body)
+    answer_with_form(status, "Log in", PATH, None, &body)
 }
 
 #[cfg(test)]

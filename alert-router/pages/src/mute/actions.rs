@@ -4,18 +4,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::Result;
 use gjallarhorn_daemon::access::key::{ACTIONS_PATH as PATH, Key};
 use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
-use gjallarhorn_daemon::event_loop::EventSender;
+use gjallarhorn_daemon::event_loop::{EventSender, SubmitError};
 use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Action, FiringGroup, GroupId, Suppression};
+use gjallarhorn_engine::{Action, ActionLinks, FiringGroup, GroupId, Suppression};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::{close, silences};
 use crate::answer_with_form;
-use crate::frame::EXAMPLE;
+use crate::facts::problems::{ALERT_PATH, page_path};
 use crate::frame::notice::Notice;
 
 /// How long a silence lasts; the label of the link says so too.
@@ -63,17 +64,14 @@ impl Actions {
                         "The message will show that somebody is on it. There are no reminders for a day."
                     }
                     Action::Silence => {
-                        "Alertmanager sends nothing about this for 4 hours. For a day or a week, and to undo it, press Details in the message."
+                        "Alertmanager sends nothing about this for 4 hours. Details has a day and a week, and undoes it."
                     }
                 };
-                answer(
-                    200,
-                    action.label(),
-                    &Notice {
-                        button: Some(label),
-                        ..Notice::new(&group.line, effect)
-                    },
-                )
+                let notice = Notice {
+                    button: Some(label),
+                    ..Notice::new(&group.line, effect)
+                };
+                about(&group, 200, action.label(), notice)
             }
             Err(answer) => answer,
         }
@@ -84,105 +82,91 @@ impl Actions {
             Ok(found) => found,
             Err(answer) => return answer,
         };
-        match action {
-            Action::Acknowledge if group.acknowledged => {
-                answer(200, "Noted", &Notice::new("Somebody is on it already", ""))
-            }
-            Action::Acknowledge => {
-                let event = Event::Acknowledged { group: group.id };
-                self.submit(
-                    event,
-                    answer(
-                        200,
-                        "Noted",
-                        &Notice::new("Noted. There are no reminders for a day", ""),
-                    ),
+        let (title, done) = match action {
+            Action::Acknowledge => ("Noted", self.acknowledge(&group).await),
+            Action::Silence => ("Silenced", self.silence(&group).await),
+            Action::Close => ("Closed", self.close(&group).await),
+        };
+        match done {
+            Ok(heading) => about(&group, 200, title, Notice::new(&heading, &group.line)),
+            Err(error) => {
+                let status = if error.is::<SubmitError>() { 503 } else { 502 };
+                let reason = format!("{error:#}.");
+                about(
+                    &group,
+                    status,
+                    "Not done",
+                    Notice::new("This did not work", &reason),
                 )
-                .await
-            }
-            Action::Silence => self.silence(&group).await,
-            Action::Close => {
-                self.submit(
-                    Event::Removed { group: group.id },
-                    answer(200, "Closed", &Notice::new("Closed as removed", "")),
-                )
-                .await
             }
         }
     }
 
-    async fn silence(&self, group: &FiringGroup) -> Answer {
+    async fn acknowledge(&self, group: &FiringGroup) -> Result<String> {
+        if group.acknowledged {
+            return Ok("Somebody is on it already".into());
+        }
+        let group = group.id.clone();
+        self.events.apply(Event::Acknowledged { group }).await?;
+        Ok("Noted. There are no reminders for a day".into())
+    }
+
+    async fn silence(&self, group: &FiringGroup) -> Result<String> {
         let now = self.shared.clock.now();
         if let Some(Suppression::Silenced(until)) = group.suppression
             && until > now
         {
-            let text = format!(
-                "This is silenced already, for another {}",
-                ago(until.since(now))
-            );
-            return answer(200, "Silenced", &Notice::new(&text, ""));
+            let left = ago(until.since(now));
+            return Ok(format!("This is silenced already, for another {left}"));
         }
+
         let until = now.after(SILENCE);
         let alerts = self.shared.engine().firing_labels(&group.id);
-        if let Err(error) = silences::make(self.alertmanagers.as_ref(), alerts, until).await {
-            return answer(
-                502,
-                "Not silenced",
-                &Notice::new("This was not silenced", &format!("{error:#}")),
-            );
-        }
+        silences::make(self.alertmanagers.as_ref(), alerts, until).await?;
         let event = Event::Suppressed {
             group: group.id.clone(),
             suppression: Some(Suppression::Silenced(until)),
         };
-        self.submit(
-            event,
-            answer(200, "Silenced", &Notice::new("Silenced for 4 hours", "")),
-        )
-        .await
+        self.events.apply(event).await?;
+        Ok("Silenced for 4 hours".into())
     }
 
-    async fn submit(&self, event: Event, done: Answer) -> Answer {
-        match self.events.apply(event).await {
-            Ok(()) => done,
-            Err(error) => answer(503, "Not noted", &Notice::new(&error.to_string(), "")),
-        }
+    async fn close(&self, group: &FiringGroup) -> Result<String> {
+        let group = group.id.clone();
+        self.events.apply(Event::Removed { group }).await?;
+        Ok("Closed as removed".into())
     }
 
     /// The group of a valid link, if it still fires; otherwise a page that says why nothing can be
     /// done.
     fn group(&self, head: &Head) -> Result<(Action, FiringGroup), Answer> {
-        if head.path() == EXAMPLE {
-            let text = &Notice::new(
-                "This button works only in the message",
-                "Press it in the message on your phone.",
-            );
-            return Err(answer(403, "Only an example", text));
-        }
         let Some((action, id, episode)) = self.parse(head.path()) else {
-            let text = &Notice::new(
-                "This link is not valid any more",
-                "Use the link in a newer message.",
-            );
-            return Err(answer(403, "Not valid", text));
+            let notice = Notice {
+                link: Some(("/", "Status")),
+                ..Notice::new(
+                    "This link is not valid any more",
+                    "Use the link in a newer message.",
+                )
+            };
+            return Err(answer(403, "Not valid", &notice));
         };
         let groups = self.shared.engine().firing_groups();
         let group = groups
             .into_iter()
             .find(|group| group.id == id && group.episode == episode);
-        let over = || {
-            answer(
-                200,
-                "Over",
-                &Notice::new(
+        let Some(group) = group else {
+            let page = format!("{ALERT_PATH}/{id}/{episode}");
+            let notice = Notice {
+                link: Some((&page, ActionLinks::PAGE_LABEL)),
+                ..Notice::new(
                     "This alert is closed",
                     "Its message and the history say why.",
-                ),
-            )
+                )
+            };
+            return Err(answer(200, "Over", &notice));
         };
-        let group = group.ok_or_else(over)?;
         if action == Action::Close && group.unknown_alerts == 0 {
-            return Err(answer(409, "Nothing to close", &close::nothing()));
+            return Err(about(&group, 409, "Nothing to close", close::nothing()));
         }
         Ok((action, group))
     }
@@ -200,6 +184,13 @@ impl Actions {
             .find(|known| known.word() == action)?;
         Some((action, GroupId(group.to_owned()), episode.parse().ok()?))
     }
+}
+
+/// A notice that leads to the page of its alert.
+fn about(group: &FiringGroup, status: u16, title: &str, notice: Notice<'_>) -> Answer {
+    let page = page_path(group);
+    let link = Some((page.as_str(), ActionLinks::PAGE_LABEL));
+    answer(status, title, &Notice { link, ..notice })
 }
 
 fn answer(status: u16, title: &str, notice: &Notice<'_>) -> Answer {

@@ -13,8 +13,9 @@ use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use crate::facts::problems::without_mark;
+use crate::frame::is_from_wall;
 use crate::frame::notice::Notice;
-use crate::{Controls, answer_with_form, back_to_wall};
+use crate::{Controls, answer_with_form};
 
 /// The path of the page.
 pub(crate) const PATH: &str = "/close";
@@ -75,7 +76,7 @@ fn find(controls: &Controls, head: &Head) -> Result<FiringGroup, Answer> {
     let found = groups
         .into_iter()
         .find(|group| path(group).is_some_and(|path| path == head.path()));
-    found.ok_or_else(|| answer(409, &nothing(), head))
+    found.ok_or_else(|| answer(409, &nothing()))
 }
 
 /// The page for a group without unknown alerts.
@@ -101,7 +102,6 @@ fn show(controls: &Controls, head: &Head) -> Answer {
                     ticket,
                     ..Notice::new(without_mark(&group), &effect(&group))
                 },
-                head,
             )
         }
         Err(answer) => answer,
@@ -114,7 +114,6 @@ async fn press(controls: Arc<Controls>, request: Request) -> Answer {
         return answer(
             403,
             &Notice::new("This page is not valid any more", "Open it again."),
-            head,
         );
     }
     let group = match find(&controls, head) {
@@ -122,12 +121,8 @@ async fn press(controls: Arc<Controls>, request: Request) -> Answer {
         Err(answer) => return answer,
     };
     match close(&controls, &group).await {
-        Ok(()) => redirect(if back_to_wall(head).is_some() {
-            "/wall"
-        } else {
-            "/"
-        }),
-        Err(error) => answer(503, &Notice::new(&error.to_string(), ""), head),
+        Ok(()) => redirect(if is_from_wall(head) { "/wall" } else { "/" }),
+        Err(error) => answer(503, &Notice::new(&error.to_string(), "")),
     }
 }
 
@@ -214,12 +209,6 @@ fn list(groups: &[&FiringGroup]) -> String {
     text
 }
 
-fn answer(status: u16, notice: &Notice<'_>, head: &Head) -> Answer {
-    answer_with_form(
-        status,
-        "Close an alert",
-        PATH,
-        back_to_wall(head),
-        &notice.to_string(),
-    )
+fn answer(status: u16, notice: &Notice<'_>) -> Answer {
+    answer_with_form(status, "Close an alert", PATH, None, &notice.to_string())
 }

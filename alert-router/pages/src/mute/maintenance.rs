@@ -15,8 +15,9 @@ use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use gjallarhorn_text::duration::exact;
 
+use crate::frame::is_from_wall;
 use crate::frame::notice::Notice;
-use crate::{Controls, answer_with_form, back_to_wall};
+use crate::{Controls, answer_with_form};
 
 /// The path of the list. The host and the minutes follow it.
 pub(crate) const PATH: &str = "/maintenance";
@@ -45,7 +46,7 @@ async fn show(controls: Arc<Controls>, head: Head) -> Answer {
         return login;
     }
     match parse(head.path()) {
-        Some(wish) => confirm(&controls, &wish, &head).await,
+        Some(wish) => confirm(&controls, &wish).await,
         None if head.path().trim_end_matches('/') == PATH => list(&controls, &head).await,
         None => expired(&head),
     }
@@ -69,12 +70,8 @@ async fn run(controls: Arc<Controls>, request: Request) -> Answer {
         .await
     {
         // The page that follows shows it.
-        Ok(()) => redirect(if back_to_wall(head).is_some() {
-            "/wall"
-        } else {
-            PATH
-        }),
-        Err(error) => answer(503, &Notice::new(&error.to_string(), ""), head),
+        Ok(()) => redirect(if is_from_wall(head) { "/wall" } else { PATH }),
+        Err(error) => answer(503, &Notice::new(&error.to_string(), "")),
     }
 }
 
@@ -105,9 +102,9 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
         &List {
             hosts,
             is_typed_wrong,
+            now,
             from: from(head),
         },
-        head,
     )
 }
 
@@ -117,6 +114,7 @@ struct List {
     /// With the end of their maintenance.
     hosts: BTreeMap<String, Option<Timestamp>>,
     is_typed_wrong: bool,
+    now: Timestamp,
     from: &'static str,
 }
 
@@ -136,7 +134,7 @@ fn parse(path: &str) -> Option<Wish> {
     })
 }
 
-async fn confirm(controls: &Controls, wish: &Wish, head: &Head) -> Answer {
+async fn confirm(controls: &Controls, wish: &Wish) -> Answer {
     let Wish { host, minutes } = wish;
     let (question, warning, button) = match *minutes {
         0 => (format!("End the maintenance of {host}?"), None, "End it"),
@@ -155,7 +153,6 @@ async fn confirm(controls: &Controls, wish: &Wish, head: &Head) -> Answer {
             ticket,
             ..Notice::new(&question, "")
         },
-        head,
     )
 }
 
@@ -167,21 +164,14 @@ fn expired(head: &Head) -> Answer {
             link: Some((&list, "Choose again")),
             ..Notice::new("This page is not valid any more", "")
         },
-        head,
     )
 }
 
-/// The query that keeps the display on the wall returning to the alerts.
+/// The query with which the button leads back to the wall.
 fn from(head: &Head) -> &'static str {
-    back_to_wall(head).map_or("", |_| "?from=wall")
+    if is_from_wall(head) { "?from=wall" } else { "" }
 }
 
-fn answer(status: u16, body: &impl Template, head: &Head) -> Answer {
-    answer_with_form(
-        status,
-        "Maintenance",
-        PATH,
-        back_to_wall(head),
-        &body.to_string(),
-    )
+fn answer(status: u16, body: &impl Template) -> Answer {
+    answer_with_form(status, "Maintenance", PATH, None, &body.to_string())
 }

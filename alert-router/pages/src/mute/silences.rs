@@ -1,13 +1,17 @@
 //! Makes and ends the silences of a group in Alertmanager.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, anyhow, ensure};
 use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
 use gjallarhorn_engine::{Identity, Labels, Suppression, Timestamp};
 
 /// The most silences that one button makes.
 const MAX_SILENCES: usize = 100;
+/// How long a person waits for an answer. It includes five seconds for a second Alertmanager.
+const DEADLINE: Duration = Duration::from_secs(6);
+const NOT_SILENCED: &str = "Nothing was silenced";
 
 /// Makes one silence for each alert, in place of our earlier ones. The labels that they share would
 /// also match alerts that nobody has seen.
@@ -18,7 +22,8 @@ pub(crate) async fn make(
 ) -> Result<()> {
     let alertmanagers =
         alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
-    let (alertmanagers, known) = alertmanagers.answering().await?;
+    let answering = in_time(alertmanagers.answering()).await;
+    let (alertmanagers, known) = answering.context(NOT_SILENCED)?;
     let watchdogs = known.alerts().filter(|alert| alert.is_watchdog());
     let watchdogs: Vec<Labels> = watchdogs.map(|alert| alert.labels.clone()).collect();
     let mut known: BTreeSet<Identity> = known
@@ -43,7 +48,8 @@ pub(crate) async fn make(
         count <= MAX_SILENCES,
         "These are {count} alerts. Make one silence for them in Alertmanager"
     );
-    let earlier = alertmanagers.own_silences(&alerts).await?;
+    let earlier = in_time(alertmanagers.own_silences(&alerts)).await;
+    let earlier = earlier.context(NOT_SILENCED)?;
     for (done, labels) in alerts.iter().enumerate() {
         let id = alertmanagers
             .silence(labels, until)
@@ -58,6 +64,11 @@ pub(crate) async fn make(
             .context("The new silence is made, but an earlier one still holds")?;
     }
     Ok(())
+}
+
+async fn in_time<T>(asking: impl Future<Output = Result<T>>) -> Result<T> {
+    let answer = tokio::time::timeout(DEADLINE, asking).await;
+    answer.map_err(|_| anyhow!("Alertmanager does not answer"))?
 }
 
 /// Whether an alert comes from a Prometheus of the operator that sends to the Alertmanager with
@@ -76,7 +87,8 @@ fn is_of_its_operator(alert: &Labels, watchdogs: &[Labels]) -> bool {
 pub(crate) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
     let alertmanagers =
         alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
-    let (alertmanagers, _) = alertmanagers.answering().await?;
+    let answering = in_time(alertmanagers.answering()).await;
+    let (alertmanagers, _) = answering.context("The silence still holds")?;
     for id in alertmanagers.own_silences(alerts).await?.keys() {
         alertmanagers.expire(id).await?;
         tracing::info!(id, "silence ended in Alertmanager");
@@ -100,6 +112,23 @@ pub(crate) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_hanging_alertmanager_is_named_without_its_address() {
+        let hanging = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let text = format!(
+            "alertmanagers: ['http://{}']",
+            hanging.local_addr().unwrap()
+        );
+        let config = yaml_serde::from_str(&text).unwrap();
+        let alertmanagers = Alertmanagers::from_config(&config, &Default::default()).unwrap();
+
+        let made = make(alertmanagers.as_ref(), vec![Labels::new()], Timestamp(0)).await;
+        assert_eq!(
+            format!("{:#}", made.unwrap_err()),
+            "Nothing was silenced: Alertmanager does not answer"
+        );
+    }
 
     #[test]
     fn an_alert_of_a_cluster_is_not_silenced_on_the_monitoring_host() {

@@ -3,10 +3,8 @@
 
 use askama::Template;
 
-/// The words in commands that a person must replace.
-const PLACEHOLDERS: &str = "ADDRESS ALERTMANAGER ALIAS BACKUP BUCKET CLAIM COPY DATASET DIRECTORY DISK FILE FIRST FOLDER GOOD HOST ID KEY KEYS \
-                            LAST NAME NAMESPACE NEW NEWEST NODE NUMBER OLD OLDER OLDEST OTHER PEER POD POOL PROMETHEUS RELEASE \
-                            REPLICA REPOSITORY ROLE ROUTER SIZE SNAP UNIT VALUE VOLUME";
+/// How the line begins with which a page names the words that a person must replace.
+pub(super) const DECLARATION: &str = "<!-- Placeholders:";
 /// The longest value. Names of ZFS and Kubernetes are shorter.
 const MAX_VALUE: usize = 255;
 
@@ -30,9 +28,17 @@ pub(super) enum Part<'a> {
 )]
 pub(super) struct Command<'a>(pub(super) &'a [Part<'a>]);
 
+/// The placeholders that a page declares.
+pub(super) fn placeholders(markdown: &str) -> impl Iterator<Item = &str> {
+    let lines = markdown.lines();
+    let lists = lines.filter_map(|line| line.strip_prefix(DECLARATION)?.strip_suffix("-->"));
+    lists.flat_map(str::split_whitespace)
+}
+
 /// Splits one line. `value` gets the line up to the end of a placeholder, and the placeholder.
 pub(super) fn parts<'a, 'v>(
     line: &'a str,
+    placeholders: &[&str],
     value: impl Fn(&str, &str) -> Option<&'v str>,
 ) -> Vec<Part<'a>> {
     let is_word = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
@@ -40,11 +46,7 @@ pub(super) fn parts<'a, 'v>(
     for piece in line.split_inclusive(|letter| !is_word(letter)) {
         let word = piece.trim_end_matches(|letter| !is_word(letter));
         let (end, after) = (start + word.len(), piece[word.len()..].chars().next());
-        // `NAME,ROTA` is a list of columns, and `POOL/set` any dataset.
-        let is_placeholder = (PLACEHOLDERS.split(' ').any(|name| name == word)
-            && after != Some(','))
-            || (word == "set" && line[..start].ends_with("POOL/"));
-        if is_placeholder {
+        if placeholders.contains(&word) {
             // Inside quotes, our own would have no effect.
             let value = value(&line[..end], word)
                 .filter(|_| quote.is_none())
@@ -89,10 +91,12 @@ mod tests {
             Part::Text(text) | Part::Open(text) => text.to_owned(),
             Part::Filled(_, value) => value,
         };
-        parts(line, |_, name| (name == "POOL").then_some(value))
-            .into_iter()
-            .map(text)
-            .collect()
+        parts(line, &["POOL", "NEW"], |_, name| {
+            (name == "POOL").then_some(value)
+        })
+        .into_iter()
+        .map(text)
+        .collect()
     }
 
     #[test]

@@ -2,10 +2,13 @@
 //! works without the internet.
 //!
 //! `values` says which placeholder gets which value, `commands` quotes it, and `procedures` adds
-//! the sections of the manual that a runbook links to.
+//! the sections of the manual that a runbook links to. `manual` shows the other pages.
 
 mod commands;
+pub(crate) mod manual;
 mod procedures;
+#[cfg(test)]
+mod sources;
 mod values;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,8 +19,9 @@ use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
+use crate::answer;
 use crate::frame::frame;
-use crate::{answer, back_to_wall};
+use crate::frame::notice::Notice;
 use commands::{Command, Part};
 pub(super) use values::Values;
 
@@ -39,11 +43,10 @@ pub(crate) fn route() -> Route {
             .unwrap_or_default()
             .trim_matches('/')
             .to_owned();
-        let refresh = back_to_wall(&request.head);
         std::future::ready(if name.is_empty() {
             list()
         } else {
-            runbook(&name, refresh)
+            runbook(&name)
         })
     };
     Route::get(PATH, shown).and_below()
@@ -67,7 +70,8 @@ pub(crate) fn path(name: &str) -> Option<String> {
 #[derive(Template)]
 #[template(path = "runbooks/list.html")]
 struct List<'a> {
-    names: Vec<&'a str>,
+    /// The name of each, and its first sentence.
+    runbooks: BTreeMap<&'a str, String>,
 }
 
 /// A runbook, as the HTML that was made of our own Markdown.
@@ -79,19 +83,25 @@ struct List<'a> {
 struct Article(Filled);
 
 fn list() -> Answer {
-    let mut names: Vec<&str> = RUNBOOKS
-        .files()
-        .filter_map(|file| file.path().file_stem()?.to_str())
-        .collect();
-    names.sort_unstable();
-    answer(frame("Runbooks", PATH, None, &List { names }.to_string()))
+    let runbooks = RUNBOOKS.files().filter_map(|file| {
+        let bold = file.contents_utf8()?.split("**").nth(1).unwrap_or_default();
+        let fault = bold.split_inclusive(". ").next().unwrap_or_default();
+        Some((file.path().file_stem()?.to_str()?, fault.replace('`', "")))
+    });
+    let runbooks = runbooks.collect();
+    answer(frame(
+        "Runbooks",
+        PATH,
+        None,
+        &List { runbooks }.to_string(),
+    ))
 }
 
-fn runbook(name: &str, refresh: Option<&str>) -> Answer {
+fn runbook(name: &str) -> Answer {
     let Some(runbook) = filled(name, None) else {
-        return Answer::text(404, format!("no runbook {name}; {PATH} lists all\n"));
+        return Notice::not_found("There is no such runbook", (PATH, "All runbooks"));
     };
-    answer(frame(name, PATH, refresh, &Article(runbook).to_string()))
+    answer(frame(name, PATH, None, &Article(runbook).to_string()))
 }
 
 /// A runbook with the values of an alert in its commands.
@@ -108,6 +118,10 @@ pub(super) struct Filled {
     replaced: BTreeSet<String>,
     /// The procedures that it links to, in the order of the links.
     procedures: Vec<procedures::Procedure>,
+    /// The words that the runbook and its procedures declare as placeholders.
+    placeholders: Vec<&'static str>,
+    /// It is a page of the manual, which is shown as it is written.
+    is_manual: bool,
 }
 
 /// The end of a runbook with the chart's commands. A house may have hosts with the packages too.
@@ -132,12 +146,16 @@ impl Filled {
         let fitted = values.and_then(|values| values.with_new_device(line));
         let line = fitted.as_deref().unwrap_or(line);
         let value = |text: &str, name: &str| values?.get(&self.name, text, name);
-        let replaced = COMMANDS.replace(line);
+        let replaced = if self.is_manual {
+            line.to_owned()
+        } else {
+            COMMANDS.replace(line)
+        };
         // The text before a placeholder decides its value, and that text may have been replaced.
         let as_written = |name: &str| {
             value(&line[..line.find(name)? + name.len()], name).filter(|_| replaced != line)
         };
-        let parts = commands::parts(&replaced, |text, name| {
+        let parts = commands::parts(&replaced, &self.placeholders, |text, name| {
             value(text, name).or_else(|| as_written(name))
         });
         if replaced != line {
@@ -167,7 +185,9 @@ impl Filled {
             }
             return path(name).map(|path| path + anchor);
         }
-        let procedure = procedures::find(file)?;
+        let Some(procedure) = procedures::find(file).filter(|_| !self.is_manual) else {
+            return manual::path(page).map(|path| path + anchor);
+        };
         if !self.procedures.contains(&procedure) {
             self.procedures.push(procedure);
         }
@@ -183,6 +203,9 @@ impl Filled {
         values: Option<Values<'_>>,
         published: fn(&str) -> Option<String>,
     ) {
+        let whole = manual::text(page).unwrap_or_default();
+        self.placeholders.extend(commands::placeholders(whole));
+
         let mut unpublished = None;
         let mut is_code = false;
         let mut is_title = false;
@@ -192,11 +215,14 @@ impl Filled {
                 level: HeadingLevel::H1,
                 ..
             })
-            | Event::End(TagEnd::Heading(HeadingLevel::H1)) => {
+            | Event::End(TagEnd::Heading(HeadingLevel::H1))
+                if !self.is_manual =>
+            {
                 is_title = !is_title;
                 None
             }
             _ if is_title => None,
+            Event::Html(comment) if comment.starts_with(commands::DECLARATION) => None,
             Event::Start(Tag::Heading { level, .. }) => {
                 let anchor = procedures::anchor(&markdown[range]);
                 Some(Event::Html(format!(r#"<{level} id="{anchor}">"#).into()))
@@ -235,7 +261,7 @@ impl Filled {
                 }))
             }
             Event::End(TagEnd::Link) => Some(unpublished.take().map_or(event, |file| {
-                Event::Text(format!(" ({file} in the manual)").into())
+                Event::Text(format!(" ({file} in the sources)").into())
             })),
             other => Some(other),
         });
@@ -248,12 +274,13 @@ impl Filled {
 /// The runbook, and below it each procedure that it leads to.
 fn to_html(
     name: &str,
-    markdown: &str,
+    markdown: &'static str,
     values: Option<Values<'_>>,
     published: fn(&str) -> Option<String>,
 ) -> Filled {
     let mut filled = Filled {
         name: name.to_owned(),
+        placeholders: commands::placeholders(markdown).collect(),
         ..Filled::default()
     };
     let page = format!("{FOLDER}{name}.md");
@@ -312,7 +339,7 @@ mod tests {
         for file in RUNBOOKS.files() {
             let name = file.path().file_stem().unwrap().to_str().unwrap();
             let page = to_html(name, file.contents_utf8().unwrap(), None, |_| None).html;
-            assert!(!page.contains("(docs/procedures/"), "{name}: {page}");
+            assert!(!page.contains(" in the sources)"), "{name}: {page}");
             for link in page.split(r##"href="#"##).skip(1) {
                 let anchor = link.split('"').next().unwrap();
                 let headings = page.matches(&format!(r#" id="{anchor}">"#)).count();
@@ -363,8 +390,18 @@ mod tests {
             .into();
         let html = |name, labels: &_, annotations: &[(&str, &str)]| {
             let pairs = annotations.iter();
-            let annotations = &pairs.map(|&(name, text)| (name.into(), text.into())).collect();
-            filled(name, Some(Values { labels, annotations })).unwrap().html
+            let annotations = &pairs
+                .map(|&(name, text)| (name.into(), text.into()))
+                .collect();
+            filled(
+                name,
+                Some(Values {
+                    labels,
+                    annotations,
+                }),
+            )
+            .unwrap()
+            .html
         };
         let page = html("ZfsPoolDegraded", &labels, &[("guid", "")]);
         assert!(
@@ -404,8 +441,8 @@ mod tests {
 
     #[test]
     fn links_lead_to_the_other_runbook_or_to_the_repository() {
-        let text = "[a](NodeSwapOn.md) [b](../../docs/restore.md) [c](https://openzfs.org/a.md)";
-        let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (docs/restore.md in the manual) <a href="https://openzfs.org/a.md">c</a>"#;
+        let text = "[a](NodeSwapOn.md) [b](../../DESIGN.md) [c](https://openzfs.org/a.md)";
+        let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (DESIGN.md in the sources) <a href="https://openzfs.org/a.md">c</a>"#;
         assert_eq!(
             to_html("", text, None, |_| None).html,
             format!("<p>{links}</p>\n")
@@ -415,7 +452,7 @@ mod tests {
         })
         .html;
         assert!(
-            page.contains(r#" <a href="https://git.example/docs/restore.md">b</a> "#),
+            page.contains(r#" <a href="https://git.example/DESIGN.md">b</a> "#),
             "{page}"
         );
     }

@@ -1,15 +1,12 @@
 //! The procedures that several runbooks share. Each is a section of the manual, and a runbook's
 //! page ends with those that it links to.
 
-use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag};
 
-const FOLDER: &str = "docs/procedures/";
-static PAGES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../docs/procedures");
-const RESTORE: (&str, &str) = (
-    "docs/restore.md",
-    include_str!("../../../../docs/restore.md"),
-);
+use super::manual;
+
+/// How the paths of the pages with procedures begin.
+const PAGES: [&str; 2] = ["docs/procedures/", "docs/restore.md"];
 
 /// A section with its subsections.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,11 +20,11 @@ pub(super) struct Procedure {
 /// The procedure that has the heading of a link, such as `docs/procedures/zfs.md#import-a-pool`.
 pub(super) fn find(link: &str) -> Option<Procedure> {
     let (page, wanted) = link.split_once('#')?;
-    let text = match page.strip_prefix(FOLDER) {
-        Some(file) => PAGES.get_file(file)?.contents_utf8()?,
-        None if page == RESTORE.0 => RESTORE.1,
-        None => return None,
-    };
+    if !PAGES.iter().any(|start| page.starts_with(start)) {
+        return None;
+    }
+    let text = manual::text(page)?;
+
     let mut start = 0;
     let mut is_found = false;
     let mut end = text.len();

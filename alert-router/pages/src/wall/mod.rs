@@ -3,11 +3,12 @@
 //! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`]
 //! asks, `row` has the words of a tile, `sheet` what a tap on it opens, and [`view`] makes the
 //! HTML. The script of the page keeps the clock, replaces the part that changes, and leaves out
-//! details until it fits the screen.
+//! details until it fits the screen. `band` says which alert is the worst.
 //!
 //! `numbers`, `figures`, `disks` and `supply` have the queries of each kind of tile. `verdict`
-//! judges a disk, and `reasons.txt` has the words for each alert.
+//! judges a disk, and `reasons` finds the words for each alert.
 
+mod band;
 mod basics;
 mod disks;
 mod figures;
@@ -30,32 +31,33 @@ mod words;
 use std::sync::{Arc, LazyLock};
 
 use askama::Template;
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 use gjallarhorn_daemon::secrets::Secrets;
 use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::text::printable;
+use gjallarhorn_daemon::time::formatted;
+use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::http::Route;
-use sha2::{Digest, Sha256};
 
 use crate::facts::muted::Mutes;
-use crate::status;
+use crate::{frame, status};
 use prometheus::{Numbers, Prometheus};
 use tiles::Details;
 use view::View;
 
+/// The most characters of the line of an alert.
+const LONGEST_LINE: usize = 200;
 const STYLE: &str = include_str!("wall.css");
-const SCRIPT: &str = include_str!("wall.js");
+const SCRIPT: &str = concat!(include_str!("../frame/common.js"), include_str!("wall.js"));
 /// The symbols of the states, of maintenance and of a mute. They need no font.
 const SYMBOLS: &str = include_str!("symbols.svg");
 
 /// The browser runs this script and no other, and connects only to the router.
 static POLICY: LazyLock<String> = LazyLock::new(|| {
-    let hash = |text: &str| STANDARD.encode(Sha256::digest(text));
     format!(
-        "default-src 'none'; script-src 'sha256-{}'; style-src 'sha256-{}'; connect-src 'self'; base-uri 'none'; \
+        "default-src 'none'; script-src {}; style-src {}; connect-src 'self'; base-uri 'none'; \
          form-action 'none'; frame-ancestors 'none'",
-        hash(SCRIPT),
-        hash(STYLE)
+        frame::hash(SCRIPT),
+        frame::hash(STYLE)
     )
 });
 
@@ -85,13 +87,13 @@ pub(crate) fn route(
             let ((numbers, details), muted) = tokio::join!(numbers, mutes.list());
             let opened = request.head.query("tile");
             let part = view::render(look(&shared, numbers), &details, &muted, opened);
-            let part = secrets.scrub(&part);
+            let part = secrets.scrub(&part) + &zone(shared.clock.now());
             let html = if request.head.query("part").is_some() {
                 part
             } else {
                 Page { part: &part }.to_string()
             };
-            crate::with_policy(200, html, &POLICY)
+            frame::guarded(200, html, &POLICY)
         }
     })
 }
@@ -99,7 +101,18 @@ pub(crate) fn route(
 fn look(shared: &Shared, numbers: Numbers) -> View {
     let delivery = status::problems(shared);
     let engine = shared.engine();
-    let (alerts, now) = (engine.firing_groups(), shared.clock.now());
+    let (mut alerts, now) = (engine.firing_groups(), shared.clock.now());
+
+    // The line is cut for a lock screen, and the wall has more room.
+    for alert in alerts.iter_mut().take(view::SHOWN) {
+        if alert.line.ends_with('…')
+            && let Some((mark, _)) = alert.line.split_once(' ')
+            && let Some(whole) = engine.details(&alert.id)
+        {
+            alert.line = format!("{mark} {}", printable(&whole.text, LONGEST_LINE));
+        }
+    }
+
     let maintenance = engine
         .maintenance(now)
         .map(|(host, until)| (host.to_owned(), until))
@@ -112,6 +125,22 @@ fn look(shared: &Shared, numbers: Numbers) -> View {
         tiles: numbers.tiles,
         now,
     }
+}
+
+/// The router's time zone, for the clock. All other times of the page are in that zone too.
+fn zone(now: Timestamp) -> String {
+    let (offset, name) = (formatted(now.0, "%:z"), formatted(now.0, "%Z"));
+    Zone { offset, name }.to_string()
+}
+
+#[derive(Template)]
+#[template(
+    source = r#"<data value="{{ offset }}" hidden>{{ name }}</data>"#,
+    ext = "html"
+)]
+struct Zone {
+    offset: String,
+    name: String,
 }
 
 #[derive(Template)]

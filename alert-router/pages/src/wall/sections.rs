@@ -1,9 +1,10 @@
 //! Where each tile stands. Its place depends on its kind and name, and never on its state.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::row::Row;
-use super::tile::{Kind, State, Tile};
+use super::tile::{Kind, Tile};
 
 /// The columns from left to right. A section has a class of the styles, a title, and its tiles.
 const LAYOUT: [&[(&str, &str, &[Kind])]; 3] = [
@@ -18,6 +19,15 @@ const LAYOUT: [&[(&str, &str, &[Kind])]; 3] = [
     ],
 ];
 
+/// The most tiles in the list of a section.
+const MOST_LISTED: usize = 500;
+
+/// All tiles of a section, also those for which the wall has no room. The worst come first.
+pub(super) struct List {
+    pub(super) title: &'static str,
+    pub(super) rows: Vec<Row>,
+}
+
 pub(super) struct Section {
     pub(super) class: &'static str,
     pub(super) title: &'static str,
@@ -26,30 +36,37 @@ pub(super) struct Section {
     pub(super) rows: Vec<Row>,
     /// Whether its rows name their hosts.
     pub(super) has_hosts: bool,
+    /// How many of its tiles have no row.
+    pub(super) left_out: usize,
 }
 
 impl Section {
-    pub(super) fn healthy(&self) -> usize {
-        self.rows
-            .iter()
-            .filter(|row| row.state == State::Ok)
-            .count()
-    }
-
     pub(super) fn has_cells(&self) -> bool {
         self.rows.iter().any(|row| !row.cells.is_empty())
     }
 }
 
-/// The sections that have tiles, by column.
-pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>) -> Vec<Vec<Section>> {
-    // The length puts pi-2 before pi-10.
-    tiles.sort_by_cached_key(|(tile, _)| {
-        let stem = tile
-            .name
-            .trim_end_matches(|letter: char| letter.is_ascii_digit());
-        (tile.kind, stem, tile.name.len(), &tile.name, &tile.host)
-    });
+/// The length puts pi-2 before pi-10.
+fn place(tile: &Tile) -> impl Ord {
+    let stem = tile
+        .name
+        .trim_end_matches(|letter: char| letter.is_ascii_digit());
+    (tile.kind, stem, tile.name.len(), &tile.name, &tile.host)
+}
+
+/// The list of the section with this class.
+pub(super) fn list(class: &str, all: &[Tile], row: impl Fn(&Tile) -> Row) -> Option<List> {
+    let mut sections = LAYOUT.into_iter().flatten();
+    let (_, title, kinds) = sections.find(|(own, ..)| *own == class)?;
+    let mut tiles = Vec::from_iter(all.iter().filter(|tile| kinds.contains(&tile.kind)));
+    tiles.sort_by_cached_key(|&tile| (Reverse(tile.state), place(tile)));
+    let rows = tiles.into_iter().take(MOST_LISTED).map(row).collect();
+    Some(List { title, rows })
+}
+
+/// The sections that have tiles, by column. Those of `all` that are not in `tiles` are counted.
+pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>, all: &[Tile]) -> Vec<Vec<Section>> {
+    tiles.sort_by_cached_key(|&(tile, _)| place(tile));
     let mut columns = Vec::new();
     for layout in LAYOUT {
         let mut column = Vec::new();
@@ -60,7 +77,8 @@ pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>) -> Vec<Vec<Section>> {
             // A pool is on its host. The host of a backup only watches it, and tells two apart.
             let has_hosts =
                 hosts.len() > 1 || kinds.contains(&Kind::Pool) || kinds.contains(&Kind::Alert);
-            if !rows.is_empty() {
+            let count = all.iter().filter(|tile| kinds.contains(&tile.kind)).count();
+            if count > 0 {
                 column.push(Section {
                     class,
                     title,
@@ -69,6 +87,7 @@ pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>) -> Vec<Vec<Section>> {
                         [Kind::Backup, ..] => "made",
                         _ => "",
                     },
+                    left_out: count - rows.len(),
                     rows,
                     has_hosts,
                 });

@@ -72,7 +72,8 @@ impl Sheet {
     fn new(row: Row, mut reasons: Vec<Reason>, tables: Vec<(&'static str, Vec<Line>)>) -> Sheet {
         reasons.extend(row.reasons.iter().cloned());
         let filled = tables.into_iter().filter(|(_, lines)| !lines.is_empty());
-        let tables = filled.map(Table::new).collect();
+        let mut tables: Vec<Table> = filled.map(Table::new).collect();
+        tables.sort_by_key(|table| table.lines.first().map(Line::rank));
         Sheet {
             row,
             reasons,
@@ -83,13 +84,19 @@ impl Sheet {
 
 impl Table {
     fn new((title, mut lines): (&'static str, Vec<Line>)) -> Table {
+        // A fault needs no scrolling, and is never left out.
+        lines.sort_by_key(Line::rank);
         if lines.len() > MOST_LINES {
-            // No fault is left out.
-            lines.sort_by_key(|line| line.mark.as_ref().map_or(2, Mark::rank));
             let more = lines.drain(MOST_LINES..).count();
             lines.push(line(&format!("and {more} more"), String::new()));
         }
         Table { title, lines }
+    }
+}
+
+impl Line {
+    fn rank(&self) -> u8 {
+        self.mark.as_ref().map_or(2, Mark::rank)
     }
 }
 

@@ -4,13 +4,14 @@
 use std::cmp::Reverse;
 
 use askama::Template;
-use gjallarhorn_daemon::time::time_of_day;
+use gjallarhorn_daemon::time::day_and_time;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
+use super::band;
 use super::basics::COLUMNS;
 use super::reasons::Reasons;
 use super::row::Row;
-use super::sections::{self, Section};
+use super::sections::{self, List, Section};
 use super::sheet::Sheet;
 use super::supply::Service;
 use super::tiles::{Details, Kind, State, Tile};
@@ -21,7 +22,7 @@ use crate::mute::close;
 use crate::runbooks;
 
 /// The most alerts on the page.
-const SHOWN: usize = 50;
+pub(super) const SHOWN: usize = 50;
 /// The most tiles. The healthy ones are left out first.
 const TILES: usize = 70;
 /// The most tiles for power and internet.
@@ -62,11 +63,13 @@ struct Part {
     supply: Vec<Row>,
     /// The tile that is opened.
     sheet: Option<Sheet>,
+    /// The section that is opened.
+    list: Option<List>,
     state: State,
     title: String,
 }
 
-/// Renders the page: the newest critical alert comes first. `opened` is the id of a tile.
+/// Renders the page. `opened` is the id of a tile, or the class of a section.
 pub(super) fn render(
     mut view: View,
     details: &Details,
@@ -79,7 +82,8 @@ pub(super) fn render(
     // The router's own line says more about such an alert.
     view.tiles
         .retain(|tile| tile.kind != Kind::Alert || !has_problems);
-    let problems = problems(groups.clone());
+    let mut problems = problems(groups.clone());
+    band::worst_first(&mut problems, view.now);
     let reasons = Reasons {
         groups: &groups,
         band: problems.first().map(|worst| &worst.cause.id),
@@ -90,7 +94,9 @@ pub(super) fn render(
     let sheet = opened.and_then(|id| sheet(id, &view.tiles, details, &reasons));
     let all: Vec<&Row> = rows.iter().map(|(_, row)| row).chain(&supply).collect();
     let others = others(&problems, &all);
-    let columns = sections::columns(rows);
+    let columns = sections::columns(rows, &view.tiles);
+    let row = |tile: &Tile| Row::of(tile, details, reasons.short(&tile.alerts));
+    let list = opened.and_then(|class| sections::list(class, &view.tiles, row));
     let (state, title) = title(&view, &supply, &problems, muted);
     let without_card = muted.entries.iter().filter(|entry| !entry.is_open);
     Part {
@@ -101,6 +107,7 @@ pub(super) fn render(
         columns,
         supply,
         sheet,
+        list,
         state,
         title,
     }

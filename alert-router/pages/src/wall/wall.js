@@ -1,13 +1,20 @@
-"use strict";
+// The frame of the other pages brings the display back here, and starts its time anew.
+sessionStorage.removeItem("touched");
 const now = document.getElementById("now");
 const clock = document.querySelector("time");
 // Times in milliseconds since the page was loaded. They do not jump when the clock of a Raspberry Pi is set.
-let answered = 0, touched = 0, answeredAt = new Date();
+let answered = 0, touched = 0, openedAt = -Infinity, answeredAt = new Date();
 // The id of the tile that is opened.
 let tile = new URLSearchParams(location.search).get("tile");
 const sheet = () => now.querySelector("aside");
 
-const time = date => [date.getHours(), date.getMinutes()].map(part => String(part).padStart(2, "0")).join(":");
+// The other times of the page are in the router's zone, so the clock is too. It names a zone that is not the display's.
+function time(date) {
+  const zone = now.querySelector("data");
+  const east = -Date.parse(`1970-01-01T00:00${zone.value}`);
+  clock.dataset.zone = east === -date.getTimezoneOffset() * 60000 ? "" : zone.textContent;
+  return new Date(date.getTime() + east).toISOString().slice(11, 16);
+}
 
 function tick() {
   const shown = time(new Date());
@@ -19,12 +26,27 @@ function tick() {
 }
 
 // What a column leaves out, step by step, until the page fits the screen. A phone has one column, and scrolls.
-const STEPS = ["no-extras", "no-details", "no-bars", "names", "no-reasons", "faults-only"];
+const STEPS = ["no-extras", "no-details", "no-bars", "names", "faults-only", "no-reasons"];
+
+// Says in each section how many of its tiles are not in sight. A tap on that lists all.
+function countHidden(column) {
+  for (const link of column.querySelectorAll(".count")) {
+    const hidden = column.matches(".faults-only") ? link.parentElement.querySelectorAll(".ok:not(.kept)").length : 0;
+    const more = Number(link.dataset.more);
+    link.hidden = hidden + more === 0;
+    link.textContent = `${hidden + more} more${more ? "" : " ok"}`;
+  }
+}
+
+function leaveOut(column, steps) {
+  column.className = ["column", ...STEPS.slice(0, steps)].join(" ");
+  countHidden(column);
+}
 
 function fit() {
   const columns = now.querySelectorAll(".column");
-  const leaveOut = (column, count) => { column.className = ["column", ...STEPS.slice(0, count)].join(" "); };
-  if (innerWidth < 480 && innerHeight >= innerWidth) return columns.forEach(column => leaveOut(column, 0));
+  for (const healthy of now.querySelectorAll(".kept")) healthy.classList.remove("kept");
+  if (isPhone()) return columns.forEach(column => leaveOut(column, 0));
   // An opened alert pushes the house down, and takes no room from it.
   const opened = now.querySelectorAll("details[open]");
   opened.forEach(alert => { alert.open = false; });
@@ -33,38 +55,51 @@ function fit() {
   // The columns take turns, because on an upright screen they share the height.
   for (let count = STEPS.length - 1; count >= 0; count--) {
     for (const column of columns) {
-      const before = column.className;
+      const before = column.classList.length - 1;
       leaveOut(column, count);
-      if (now.offsetHeight > least) column.className = before;
+      if (now.offsetHeight > least) leaveOut(column, before);
+    }
+  }
+  // Healthy tiles get the room that the faults leave.
+  for (const column of now.querySelectorAll(".faults-only")) {
+    for (const healthy of column.querySelectorAll(".tile.ok")) {
+      healthy.classList.add("kept");
+      countHidden(column);
+      if (now.offsetHeight <= least) continue;
+      healthy.classList.remove("kept");
+      countHidden(column);
+      break;
     }
   }
   opened.forEach(alert => { alert.open = true; });
 }
 
 // Opened alerts stay open, but three minutes after the last touch the page is as it was.
-function show(html) {
+function show(html, isNew) {
   const idle = performance.now() - touched > 180000;
   const open = new Map([...now.querySelectorAll("details")].map(alert => [alert.id, alert.open]));
-  const top = idle ? 0 : scrollY, sheetTop = sheet()?.scrollTop ?? 0;
+  const top = idle ? 0 : scrollY, sheetTop = isNew ? 0 : sheet()?.scrollTop ?? 0;
+  if (isNew) openedAt = performance.now();
   now.innerHTML = html;
+  keepWordsWhole();
   fit();
   if (!idle) for (const alert of now.querySelectorAll("details")) alert.open = open.get(alert.id) ?? alert.open;
   scrollTo(0, top);
   sheet()?.scrollTo(0, sheetTop);
 }
 
-async function load() {
+// `isNew`: a tap has opened a tile.
+async function load(isNew) {
   const asked = tile;
   try {
-    // Chromium fetches no relative URL for a page whose own URL has a password.
-    const url = `${location.origin}${location.pathname}?part=1${asked ? `&tile=${asked}` : ""}`;
+    const url = withoutPassword({ pathname: location.pathname, search: `?part=1${asked ? `&tile=${asked}` : ""}` });
     const response = await fetch(url, { signal: AbortSignal.timeout(10000) });
     const html = await response.text();
     // A tap may have opened or closed a tile meanwhile.
     if (!response.ok || asked !== tile) return;
     const version = () => now.querySelector("main").dataset.version;
     const old = version();
-    show(html);
+    show(html, isNew);
     answered = performance.now();
     answeredAt = new Date();
     if (version() !== old) location.reload();
@@ -81,18 +116,21 @@ function closeTile() {
   sheet()?.remove();
 }
 
-// While a tile is opened, every tap closes it, except one on a link to another page.
+// While a tile is opened, every tap closes it, except one on a link. The second half of a double tap does nothing.
 addEventListener("click", event => {
-  const link = event.target.closest(".tile")?.querySelector("a");
-  if (event.target.closest("a[href^='/']") || !(link || sheet())) return;
+  const near = selector => event.target.closest(selector);
+  if (sheet() && performance.now() - openedAt < 500 && !near("header .tap")) return event.preventDefault();
+  const link = sheet() && !near("aside") ? null : near(".count") ?? near(".tile")?.querySelector("a");
+  if (near("a[href^='/']") || !(link || sheet())) return;
   event.preventDefault();
-  if (sheet()) return closeTile();
+  if (!link) return closeTile();
   touched = performance.now();
   tile = new URLSearchParams(link.search).get("tile");
-  load();
+  load(true);
 });
 for (const kind of ["pointerdown", "wheel"]) addEventListener(kind, () => { touched = performance.now(); });
 addEventListener("resize", fit);
+keepWordsWhole();
 fit();
 setInterval(tick, 1000);
 tick();

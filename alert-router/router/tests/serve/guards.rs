@@ -15,18 +15,8 @@ pub(super) fn between<'a>(text: &'a str, start: &str, ends: &[char]) -> Vec<&'a 
 pub(super) fn log_in(router: &Router, path: &str) -> (String, String) {
     let (status, printed) = router.command(&["login"]);
     assert_eq!(status, Some(0), "{printed}");
-    let (mut typed, mut head) = (String::new(), String::new());
-    for digit in printed
-        .lines()
-        .next()
-        .expect("a code")
-        .chars()
-        .filter(char::is_ascii_digit)
-    {
-        let answer = router.ask_with("POST", path, "", &format!("code={typed}&key={digit}"));
-        typed = between(&answer.2, "name=\"code\" value=\"", &['"']).concat();
-        head = answer.1;
-    }
+    let code = printed.lines().next().expect("a code").replace(' ', "+");
+    let (_, head, _) = router.ask_with("POST", path, "", &format!("code={code}"));
     let cookie = between(&head, "set-cookie: ", &[';']).concat();
     (
         format!("Cookie: other=1; {cookie}\r\n"),
@@ -162,12 +152,6 @@ fn no_page_shows_a_signed_link_even_if_the_login_is_off() {
             .max();
         assert!(status == 200 && longest < Some(64), "{path}: {page}");
     }
-    assert!(
-        router
-            .ask("POST", "/act/example", "")
-            .1
-            .contains("works only in the message")
-    );
     assert_eq!(router.ask("POST", "/-/reload", "").0, 200);
 }
 
@@ -220,6 +204,7 @@ fn every_link_stays_below_the_path_of_a_proxy() {
         for end in [
             "/alerts/maintenance/odin/30?from=wall",
             "/alerts/runbooks/ZfsPoolDegraded",
+            "/alerts/manual/docs/etcd.md",
             "/1?from=wall",
         ] {
             assert!(

@@ -99,11 +99,15 @@ fn hostile_labels_stay_text_on_every_page() {
             method,
             &path,
             &if method == "POST" {
-                format!("code={typed}&key=1")
+                format!("code={typed}")
             } else {
                 String::new()
             },
         );
-        assert!(status == 200 && !page.contains("x-evil"), "{path}: {page}");
+        let expected = if method == "POST" { 403 } else { 200 };
+        assert!(
+            status == expected && !page.contains("x-evil"),
+            "{path}: {page}"
+        );
     }
 }

@@ -549,7 +549,7 @@ fn runbooks_are_served_and_messages_lead_there() {
         router
             .ask("GET", "/runbooks", "")
             .1
-            .contains("<a href=\"/runbooks/ZfsPoolDegraded\">")
+            .contains("/runbooks/ZfsPoolDegraded\"><b>ZfsPoolDegraded</b><br>The pool still serves")
     );
     let (status, page) = router.ask("GET", "/runbooks/HaNotEnabled", "");
     assert!(
@@ -564,7 +564,12 @@ fn runbooks_are_served_and_messages_lead_there() {
     );
     let (status, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &alert);
     assert_eq!(status, 200);
-    router.until("/preview", "http://pi.lan:19193/act/example#runbook");
+    router.until("/preview", "/1#runbook");
+    let preview = router.ask("GET", "/preview", "").1;
+    let link = preview.split("href=\"http://pi.lan:19193").nth(1);
+    let path = link.and_then(|link| link.split('"').next());
+    let (status, page) = router.ask("GET", path.expect(&preview), "");
+    assert!(status == 200 && page.contains("id=\"runbook\""), "{page}");
 }
 
 #[test]

@@ -87,7 +87,7 @@ fn an_unknown_alert_is_closed_with_a_button_after_a_login() {
         );
     }
     router.until("/history", "no data, unknown since ");
-    router.until("/preview", "/act/example\" rel=\"noreferrer\">Removed?");
+    router.until("/preview", "/1\" rel=\"noreferrer\">Removed?");
     assert!(!router.ask("GET", "/preview", "").1.contains("/act/close/"));
 
     let path = format!(

@@ -31,7 +31,7 @@ const LABELS: &[&str] = &[
     "alertname",
     "alert_state",
 ];
-const NOW: Timestamp = Timestamp::from_secs(1_790_000_000);
+pub(super) const NOW: Timestamp = Timestamp::from_secs(1_790_000_000);
 
 /// Responses to all queries, in their order, as Prometheus gives them.
 fn recorded(alerts: &[Value]) -> Vec<Vec<Series>> {
@@ -72,7 +72,7 @@ fn recorded(alerts: &[Value]) -> Vec<Vec<Series>> {
         .collect()
 }
 
-fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
+pub(super) fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
     FiringGroup {
         id: GroupId(format!("{number:016x}")),
         severity,
