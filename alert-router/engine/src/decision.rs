@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::episode::EpisodeNews;
 use crate::names::{AlertKey, GroupId, TargetName};
-use crate::policy::Severity;
 
 /// One decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,21 +18,9 @@ pub struct Decision {
     pub alerts: Vec<AlertKey>,
     /// Why, for people. Never empty.
     pub reason: String,
-}
-
-/// The ledger stores reasons as text, and its readers look for these parts in the rows of all
-/// releases.
-impl Decision {
-    /// Stands before the subject, in the reason of [`DecisionKind::Opened`].
-    pub const BEGINS: &str = " begins: ";
-    /// Stands behind the host, in the subject that announces a maintenance.
-    pub const MAINTENANCE: &str = ": maintenance until ";
-
-    /// The end of the reason for an alert that begins to fire in a group of this severity.
-    #[must_use]
-    pub fn end_for(severity: Severity) -> String {
-        format!(" ({})", severity.as_str())
-    }
+    /// What is new about episodes, as fields. No code reads `reason`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub episodes: Vec<EpisodeNews>,
 }
 
 /// The kinds of decisions.
@@ -129,9 +117,15 @@ impl DecisionLog {
             target: None,
             alerts: Vec::new(),
             reason: reason.into(),
+            episodes: Vec::new(),
         });
         let last = self.0.len() - 1;
         Entry(&mut self.0[last])
+    }
+
+    /// Where news about episodes is added: to the last decision, if there is one.
+    pub(crate) fn episode_news(&mut self) -> Option<&mut Vec<EpisodeNews>> {
+        Some(&mut self.0.last_mut()?.episodes)
     }
 
     pub(crate) fn into_decisions(self) -> Vec<Decision> {
@@ -150,6 +144,14 @@ impl Entry<'_> {
 
     pub(crate) fn target(self, target: &TargetName) -> Self {
         self.0.target = Some(target.clone());
+        self
+    }
+
+    /// Says whether a person has heard of the episode of its group that has this number.
+    pub(crate) fn rang(self, number: u64, is_heard: bool) -> Self {
+        if let Some(group) = self.0.group.clone().filter(|_| is_heard) {
+            self.0.episodes.push(EpisodeNews::Rang { group, number });
+        }
         self
     }
 

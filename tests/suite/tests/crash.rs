@@ -11,7 +11,7 @@ use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
-use gjallarhorn_daemon::ledger::history;
+use gjallarhorn_daemon::ledger::episodes::Episodes;
 use gjallarhorn_rig::chain::{Alertmanager, Router};
 use gjallarhorn_rig::dice::Dice;
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
@@ -125,7 +125,8 @@ fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
 /// knows which groups a digest has counted.
 fn slowest_by_ledger(storm: Storm, router: &mut Router) -> Result<Duration> {
     router.terminate(TOLD)?;
-    let episodes = history::episodes(router.state(), i64::MAX, usize::MAX)?;
+    let ledger = Episodes::open(router.state())?;
+    let episodes = ledger.since(0, usize::MAX)?;
     let mut slowest = 0;
     for name in (0..storm.groups)
         .step_by(2)
@@ -135,13 +136,10 @@ fn slowest_by_ledger(storm: Storm, router: &mut Router) -> Result<Duration> {
             .iter()
             .rfind(|episode| episode.alerts.contains(&name))
             .context(name.clone())?;
-        let is_delivered = |text: &str| !text.contains(", failed") && !text.contains("no answer");
-        let first = episode
-            .messages
-            .iter()
-            .find(|message| is_delivered(&message.text));
-        slowest = slowest
-            .max(first.with_context(|| format!("{name}: {episode:?}"))?.at_ms - episode.at_ms);
+        let attempts = ledger.attempts(episode)?;
+        let first = attempts.iter().find(|one| one.outcome == Some(Ok(())));
+        let first = first.with_context(|| format!("{name}: {episode:?}"))?;
+        slowest = slowest.max(first.at_ms - episode.heard_ms);
     }
     Ok(Duration::from_millis(slowest.try_into()?))
 }

@@ -4,9 +4,10 @@ use std::io::{self, BufWriter, Write};
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
-use gjallarhorn_engine::CHECKPOINT_VERSION;
+use gjallarhorn_engine::{CHECKPOINT_VERSION, EpisodeNews};
 use rusqlite::{Connection, ToSql, Transaction, params};
 
+use super::episode;
 use super::error::JournalError;
 
 /// Bytes of one part of a checkpoint.
@@ -74,6 +75,15 @@ pub enum Entry {
     Ended(OutcomeRow),
     /// Why the engine did what it did.
     Decision(DecisionRow),
+    /// What is new about an episode.
+    Episode {
+        /// The event that caused it.
+        seq: u64,
+        /// When.
+        at_ms: i64,
+        /// What the engine says.
+        news: EpisodeNews,
+    },
     /// A rate limit that a restart must not forget.
     Bucket {
         /// The webhook's id (not its token).
@@ -207,6 +217,7 @@ impl Entry {
                 | Entry::Started(_)
                 | Entry::Ended(_)
                 | Entry::Decision(_)
+                | Entry::Episode { .. }
         )
     }
 
@@ -224,6 +235,14 @@ impl Entry {
             | Entry::Event { body, .. }
             | Entry::Checkpoint { body, .. } => body.len(),
             Entry::Decision(row) => row.reason.len(),
+            Entry::Episode {
+                news: EpisodeNews::Facts(facts),
+                ..
+            } => {
+                let names = facts.alerts.iter().chain(&facts.subjects);
+                let names = names.chain(facts.hosts.keys());
+                1024 + names.map(|name| 32 + name.len()).sum::<usize>()
+            }
             _ => 192,
         }
     }
@@ -264,6 +283,7 @@ impl Entry {
                 into!("decision VALUES(?,?,?,?,?,?,?)"),
                 params![sql(row.seq), row.n, row.at_ms, row.what, row.group, row.target, row.reason],
             )?,
+            Entry::Episode { seq, at_ms, news } => return Ok(episode::write(to, sql(*seq), *at_ms, news)?),
             Entry::Bucket { webhook, route, remaining, wait_ms, until_ms } => to
                 .prepare_cached(
                     "INSERT OR REPLACE INTO bucket(webhook, route, remaining, until_ms, wait_ms) VALUES(?,?,?,?,?)",

@@ -22,7 +22,16 @@ pub(crate) struct Keep {
 const STEP: i64 = 500;
 /// Of the rows there are, how many go when the file is too large.
 const TOO_LARGE_STEP: i64 = 5_000;
-const LEDGER: [&str; 5] = ["attempt", "decision", "alert", "inbox", "webhook"];
+const LEDGER: [&str; 6] = [
+    "attempt", "decision", "alert", "inbox", "webhook", "trouble",
+];
+/// An episode stays as long as the event that changed it last. One that goes on stays while the
+/// ledger has anything about its group.
+const FORGET_EPISODES: &str = "DELETE FROM episode WHERE id IN (
+    SELECT id FROM episode WHERE +ended_ms IS NOT NULL AND last_seq <= ?1 AND id < COALESCE(
+        (SELECT id FROM episode WHERE seq > ?1 ORDER BY id LIMIT 1), 1 << 62)
+    UNION ALL SELECT id FROM episode WHERE ended_ms IS NULL AND last_seq <= ?1
+        AND NOT EXISTS (SELECT 1 FROM decision WHERE grp = episode.grp))";
 
 impl Store {
     /// Takes one small step towards `keep`. True if there is more to do.
@@ -80,6 +89,9 @@ impl Store {
         for table in LEDGER {
             gone +=
                 transaction.execute(&format!("DELETE FROM {table} WHERE seq <= ?1"), [until])?;
+        }
+        if gone > 0 {
+            gone += transaction.execute(FORGET_EPISODES, [until])?;
         }
         transaction.commit()?;
         Ok(gone)

@@ -91,6 +91,13 @@ pub(crate) fn ledger_rows(
             .zip(decisions)
             .map(|(n, decision)| Entry::Decision(decision_row(seq, n, at, decision))),
     );
+    for news in decisions.iter().flat_map(|decision| &decision.episodes) {
+        rows.push(Entry::Episode {
+            seq,
+            at_ms: at.0,
+            news: news.clone(),
+        });
+    }
     rows
 }
 
@@ -239,7 +246,12 @@ fn attempt(seq: u64, at_ms: i64, notification: &Notification) -> AttemptRow {
 /// The kind of a notification, in words for the ledger.
 #[must_use]
 pub(crate) fn kind_words(notification: &Notification) -> &'static str {
-    match notification.kind {
+    words_for(notification.kind)
+}
+
+/// The same of a kind. Every release has stored these words, so they must stay.
+pub(crate) fn words_for(kind: Kind) -> &'static str {
+    match kind {
         Kind::Firing => "new message",
         Kind::Escalated => "new message: it became worse",
         Kind::Joined => "new message: an alert joined",

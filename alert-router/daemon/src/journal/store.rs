@@ -12,7 +12,9 @@ use rusqlite::{Connection, OpenFlags, Transaction};
 
 use super::FILE;
 use super::entry::{Entry, sign};
+use super::episode;
 use super::error::JournalError;
+use crate::old_journals;
 
 /// How long SQLite waits for a reader (`explain`) that holds a lock.
 const BUSY: Duration = Duration::from_secs(2);
@@ -184,7 +186,7 @@ fn prepare(connection: &Connection) -> Result<(), JournalError> {
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
     connection.pragma_update(None, "cache_size", -2048)?;
     connection.pragma_update(None, "journal_size_limit", 16 << 20)?;
-    connection.set_prepared_statement_cache_capacity(20);
+    connection.set_prepared_statement_cache_capacity(32);
     Ok(())
 }
 
@@ -206,7 +208,7 @@ pub(super) fn set_aside(directory: &Path) -> Result<PathBuf, JournalError> {
 
 /// Each migration runs once, in one transaction with its version number. Never edit one that was
 /// released: append.
-pub(crate) const MIGRATIONS: &[&str] = &[FIRST, FEWER_PAGES, WRITER];
+pub(crate) const MIGRATIONS: &[&str] = &[FIRST, FEWER_PAGES, WRITER, episode::TABLES];
 
 /// `event` and `checkpoint` rebuild the engine; `bucket` carries announced rate limits over a
 /// restart; the others are the ledger, numbered by the event they follow from, so that a replay
@@ -267,6 +269,23 @@ CREATE TEMP VIEW bucket AS SELECT *, 0 AS wait_ms FROM main.bucket;
 /// older program can name it.
 const WRITER: &str = "CREATE TABLE writer(version TEXT NOT NULL, checkpoint INTEGER NOT NULL);";
 
+/// Gives a reader the episodes of a journal that no router has migrated yet, in memory.
+pub(crate) fn add_missing_episodes(connection: &mut Connection) -> rusqlite::Result<()> {
+    connection.pragma_update(None, "temp_store", "MEMORY")?;
+    // In one transaction, because a router may migrate the file at any moment.
+    let transaction = connection.transaction()?;
+    if transaction.table_exists(Some("main"), "episode")? {
+        return Ok(());
+    }
+
+    if !transaction.table_exists(Some("main"), "webhook")? {
+        transaction.execute_batch(FEWER_PAGES_AS_VIEWS)?;
+    }
+    transaction.execute_batch(&episode::TABLES.replace("CREATE TABLE", "CREATE TEMP TABLE"))?;
+    old_journals::episodes::fill(&transaction)?;
+    transaction.commit()
+}
+
 /// Fails with [`JournalError::Newer`] if a newer program has written tables or a checkpoint that
 /// this one does not know.
 fn refuse_newer(connection: &Connection, path: &Path) -> Result<(), JournalError> {
@@ -299,6 +318,9 @@ fn migrate(connection: &mut Connection) -> Result<(), JournalError> {
     for (index, sql) in MIGRATIONS.iter().enumerate().skip(done) {
         let transaction = connection.transaction()?;
         transaction.execute_batch(sql)?;
+        if *sql == episode::TABLES {
+            old_journals::episodes::fill(&transaction)?;
+        }
         transaction.pragma_update(
             None,
             "user_version",

@@ -1,40 +1,39 @@
-//! Episodes for the pages: those that pass a filter, one with its steps and its webhook, and the
-//! times at which each place had one.
+//! Reads the table of episodes. No answer reads more rows in a larger journal.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
-use gjallarhorn_engine::{Digest, Kind, Severity};
-use rusqlite::{Connection, OptionalExtension as _};
+use gjallarhorn_engine::{Severity, Standing};
+use rusqlite::{Connection, OptionalExtension as _, Params};
 
-use super::history::{Episode, LOOKED_THROUGH, Message, Opened, Standing, next, standing};
-use super::{LedgerError, open};
-use crate::names::PREVIEW;
+use super::{LedgerError, open_with_episodes};
+pub use crate::journal::episode::Episode;
+use crate::journal::episode::from_word;
+use crate::time::{formatted, span};
 
-/// The most episodes that are looked at for one answer.
-const MAX_TRIED: usize = 2000;
-/// The most steps of one episode.
-const MAX_STEPS: i64 = 30;
+/// The most episodes that are looked at for one page of a search.
+const MAX_TRIED: usize = 1000;
 /// The largest webhook that is read again.
 const MAX_WEBHOOK: i64 = 1 << 20;
+/// How many of the most frequent alerts are listed.
+const FREQUENT: usize = 10;
 
-/// An episode, and what leads to its page.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Listed {
-    /// The episode.
-    pub episode: Episode,
-    /// The id of its group.
-    pub group: String,
-    /// Its number in the group. A group that was forgotten begins with 1 again.
-    pub number: u64,
-    /// Its highest severity. Earlier releases did not write it.
-    pub severity: Option<Severity>,
+/// The episodes that go on, or have ended at `since_ms` or later, by their start, the newest first.
+/// Of more than `most`, the open ones and those that ended last.
+///
+/// # Errors
+/// [`LedgerError`].
+pub fn since(directory: &Path, since_ms: i64, most: usize) -> Result<Vec<Episode>, LedgerError> {
+    Episodes::open(directory)?.since(since_ms, most)
 }
 
 /// Which episodes are wanted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
-    /// Words that must all be in the text or in the name of an alert, in any case.
+    /// Words that must all be in the text, a host, a subject or the name of an alert, in any case.
     pub words: String,
+    /// Only those of this host: in lower case, without a domain.
+    pub host: Option<String>,
     /// Only those with this severity.
     pub severity: Option<Severity>,
     /// Only those that go on, or only those that have ended.
@@ -42,260 +41,223 @@ pub struct Filter {
 }
 
 impl Filter {
-    fn passes(
-        &self,
-        Listed {
-            episode, severity, ..
-        }: &Listed,
-    ) -> bool {
-        let text = episode
-            .alerts
-            .iter()
-            .fold(episode.text.clone(), |text, name| text + " " + name)
-            .to_lowercase();
-        self.words
-            .to_lowercase()
-            .split_whitespace()
-            .all(|word| text.contains(word))
-            && (self.severity.is_none() || self.severity == *severity)
-            && self
-                .is_open
-                .is_none_or(|is_open| is_open == episode.ended_ms.is_none())
-    }
-}
-
-/// The newest episodes before event `before` that pass, at most `most`; and the event before which
-/// there may be more.
-///
-/// # Errors
-/// [`LedgerError`].
-pub fn search(
-    directory: &Path,
-    before: i64,
-    most: usize,
-    filter: &Filter,
-) -> Result<(Vec<Listed>, Option<i64>), LedgerError> {
-    let connection = open(directory)?;
-    let (mut found, mut last) = (Vec::new(), before);
-    let tried = if *filter == Filter::default() {
-        most
-    } else {
-        MAX_TRIED
-    };
-    for (at, opened) in Opened::newest(&connection, before, tried + 1)?
-        .into_iter()
-        .enumerate()
-    {
-        if found.len() == most || at == tried {
-            return Ok((found, Some(last)));
+    fn passes(&self, episode: &Episode) -> bool {
+        if let Some(host) = &self.host
+            && !episode.hosts.contains(host)
+        {
+            return false;
         }
-        last = opened.seq;
-        found.extend(Some(listed(&connection, opened)?).filter(|listed| filter.passes(listed)));
+        if self.severity.is_some() && self.severity != episode.severity {
+            return false;
+        }
+        if self.is_open == Some(episode.ended_ms.is_some()) {
+            return false;
+        }
+
+        let names = [&episode.alerts, &episode.hosts, &episode.subjects];
+        let mut text = episode.text.clone();
+        for name in names.into_iter().flatten() {
+            text.extend([" ", name]);
+        }
+        let (text, words) = (text.to_lowercase(), self.words.to_lowercase());
+        words.split_whitespace().all(|word| text.contains(word))
     }
-    // Only so many decisions were looked through.
-    let sql = format!(
-        "SELECT seq + 1 FROM decision WHERE seq < ?1 ORDER BY seq DESC LIMIT 1 OFFSET {LOOKED_THROUGH}"
-    );
-    Ok((
-        found,
-        connection
-            .query_row(&sql, [before], |row| row.get(0))
-            .optional()?,
-    ))
 }
 
-fn listed(connection: &Connection, opened: Opened) -> rusqlite::Result<Listed> {
-    let severity = severity(
-        connection,
-        &opened,
-        next(connection, &opened.group, opened.seq)?,
-    )?;
-    let number = opened
-        .reason
-        .split(' ')
-        .nth(1)
-        .and_then(|number| number.parse().ok())
-        .unwrap_or(0);
-    Ok(Listed {
-        episode: opened.episode(connection)?,
-        group: opened.group,
-        number,
-        severity,
-    })
-}
-
-/// The highest severity in the reasons of an episode's alerts: `the alert fires (critical)`.
-fn severity(
-    connection: &Connection,
-    opened: &Opened,
-    next: i64,
-) -> rusqlite::Result<Option<Severity>> {
-    let sql = "SELECT DISTINCT reason FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN ('Fired', 'Refired') LIMIT 10";
-    let mut statement = connection.prepare_cached(sql)?;
-    let reasons: Vec<String> = statement
-        .query_map((&opened.group, opened.seq, next), |row| row.get(0))?
-        .collect::<Result<_, _>>()?;
-    let is_named = |severity: &Severity| {
-        reasons
-            .iter()
-            .any(|reason| reason.ends_with(&gjallarhorn_engine::Decision::end_for(*severity)))
-    };
-    Ok([Severity::Critical, Severity::Warning, Severity::Info]
-        .into_iter()
-        .find(is_named))
-}
-
-/// What the ledger has about one episode.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Recorded {
-    /// The episode.
-    pub listed: Listed,
-    /// Whether its group has had no other since.
-    pub is_latest: bool,
-    /// What people did about it.
-    pub steps: Vec<Message>,
-    /// The webhook that began it, as long as it is kept.
-    pub webhook: Option<Vec<u8>>,
-}
-
-/// The episode of a group that event `seq` began; without `seq`, the latest one with this number.
-///
-/// # Errors
-/// [`LedgerError`].
-pub fn one(
-    directory: &Path,
-    group: &str,
-    number: u64,
-    seq: Option<i64>,
-) -> Result<Option<Recorded>, LedgerError> {
-    let connection = open(directory)?;
-    let sql = "SELECT seq, at_ms, grp, reason FROM decision WHERE grp = ?1 AND what = 'Opened'
-               AND (seq = ?2 OR ?2 IS NULL AND reason LIKE ?3) ORDER BY seq DESC LIMIT 1";
-    let found = connection
-        .query_row(
-            sql,
-            (group, seq, format!("episode {number} %")),
-            Opened::read,
-        )
-        .optional()?;
-    let Some(opened) = found else { return Ok(None) };
-    let (seq, next) = (opened.seq, next(&connection, group, opened.seq)?);
-    let sql = format!(
-        "SELECT at_ms, reason FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN ('Acknowledged', 'Suppressed')
-         ORDER BY seq LIMIT {MAX_STEPS}"
-    );
-    let step = |row: &rusqlite::Row<'_>| {
-        Ok(Message {
-            at_ms: row.get(0)?,
-            text: row.get(1)?,
-        })
-    };
-    let steps = connection
-        .prepare(&sql)?
-        .query_map((group, seq, next), step)?
-        .collect::<Result<_, _>>()?;
-    let sql = "SELECT body FROM webhook WHERE seq = ?1 AND length(body) <= ?2";
-    let webhook = connection
-        .query_row(sql, [seq, MAX_WEBHOOK], |row| row.get(0))
-        .optional()?;
-    Ok(Some(Recorded {
-        listed: listed(&connection, opened)?,
-        is_latest: next == i64::MAX,
-        steps,
-        webhook,
-    }))
-}
-
-/// The webhooks with which further alerts joined an episode, as long as they are kept.
-pub fn later_webhooks(directory: &Path, recorded: &Recorded) -> Result<Vec<Vec<u8>>, LedgerError> {
-    let connection = open(directory)?;
-    let group = &recorded.listed.group;
-    let seq = recorded.listed.episode.seq;
-    let sql = "SELECT body FROM webhook WHERE length(body) <= ?4 AND seq IN
-               (SELECT seq FROM decision WHERE grp = ?1 AND seq > ?2 AND seq < ?3 AND what = 'Fired') ORDER BY seq LIMIT 8";
-    let keys = (group, seq, next(&connection, group, seq)?, MAX_WEBHOOK);
-    let mut statement = connection.prepare(sql)?;
-    let bodies = statement.query_map(keys, |row| row.get(0))?;
-    Ok(bodies.collect::<Result<_, _>>()?)
-}
-
-/// The time in which a place had an episode.
+/// A time in which a host had a fault. It may have gaps of less than a day.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trouble {
-    /// What stands before the colon in its text, usually a host.
-    pub place: String,
-    /// Its highest severity, if the ledger has it.
-    pub severity: Option<Severity>,
+    /// In lower case, without a domain.
+    pub host: String,
+    /// That of its alerts.
+    pub severity: Severity,
     /// When it began.
     pub from_ms: i64,
     /// When it ended; `i64::MAX` if it goes on.
     pub until_ms: i64,
 }
 
-/// The newest episodes that name a place and are no infos.
-///
-/// # Errors
-/// [`LedgerError`].
-pub fn troubles(directory: &Path) -> Result<Vec<Trouble>, LedgerError> {
-    let connection = open(directory)?;
-    let mut troubles = Vec::new();
-    for opened in Opened::newest(&connection, i64::MAX, MAX_TRIED)? {
-        let next = next(&connection, &opened.group, opened.seq)?;
-        let severity = severity(&connection, &opened, next)?;
-        let is_info = severity == Some(Severity::Info)
-            || opened
-                .reason
-                .contains(gjallarhorn_engine::Decision::MAINTENANCE);
-        let Some((place, _)) = opened
-            .text()
-            .and_then(|text| text.split_once(": "))
-            .filter(|_| !is_info)
-        else {
-            continue;
-        };
-        let until_ms = match standing(&connection, &opened.group, opened.seq, next)? {
-            (Standing::Firing | Standing::Unknown, _) => i64::MAX,
-            (_, ended_ms) => ended_ms,
-        };
-        troubles.push(Trouble {
-            place: place.to_owned(),
-            severity,
-            from_ms: opened.at_ms,
-            until_ms,
-        });
-    }
-    Ok(troubles)
+/// The episodes of a journal.
+#[derive(Debug)]
+pub struct Episodes {
+    pub(super) connection: Connection,
 }
 
-/// The severity and the text of each episode about which a message has rung since then, here or at
-/// the partner.
-pub fn rang(directory: &Path, since_ms: i64) -> Result<Vec<(Severity, String)>, LedgerError> {
-    let digests = [Digest::Storm, Digest::AlreadyFiring, Digest::Held].map(Kind::Digest);
-    let kinds = [Kind::Firing, Kind::Escalated, Kind::Joined, Kind::Reminder]
-        .into_iter()
-        .chain(digests);
-    let endings: Vec<&str> = kinds
-        .map(Kind::description)
-        .chain(["the partner has sent it: a new message"])
-        .collect();
-    let sql = "SELECT reason FROM decision
-               WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what = 'Delivered' AND at_ms >= ?4 AND target != ?5 LIMIT 1000";
-    let connection = open(directory)?;
-    let (mut statement, mut found) = (connection.prepare(sql)?, Vec::new());
-    for opened in Opened::newest(&connection, i64::MAX, MAX_TRIED)? {
-        let next = next(&connection, &opened.group, opened.seq)?;
-        let keys = (&opened.group, opened.seq, next, since_ms, PREVIEW);
-        let reasons: Vec<String> = statement
-            .query_map(keys, |row| row.get(0))?
-            .collect::<Result<_, _>>()?;
-        let severity = severity(&connection, &opened, next)?.unwrap_or_default();
-        if severity > Severity::Info
-            && reasons
-                .iter()
-                .any(|reason| endings.iter().any(|end| reason.ends_with(end)))
-        {
-            found.push((severity, opened.text().unwrap_or("an alert").to_owned()));
+impl Episodes {
+    /// Opens the journal in `directory` for reading.
+    ///
+    /// # Errors
+    /// [`LedgerError`], as for every method.
+    pub fn open(directory: &Path) -> Result<Episodes, LedgerError> {
+        Ok(Episodes {
+            connection: open_with_episodes(directory)?,
+        })
+    }
+
+    /// See [`since`].
+    pub fn since(&self, since_ms: i64, most: usize) -> Result<Vec<Episode>, LedgerError> {
+        let mut found = self.going_on(most)?;
+
+        let sql = "SELECT * FROM episode WHERE ended_ms >= ? ORDER BY ended_ms DESC LIMIT ?";
+        found.extend(self.select(sql, [since_ms, limit(most - found.len())])?);
+
+        found.sort_by_key(|episode| (episode.started_ms, episode.id));
+        found.reverse();
+        Ok(found)
+    }
+
+    /// At most `most` episodes that pass, by their start, the newest first. They follow the one
+    /// with the id `after`. The second value is the id after which there may be more.
+    pub fn search(
+        &self,
+        after: Option<i64>,
+        most: usize,
+        filter: &Filter,
+    ) -> Result<(Vec<Episode>, Option<i64>), LedgerError> {
+        // An open episode may be older than many that have ended.
+        let rows = match filter.is_open {
+            Some(true) => "episode INDEXED BY episode_ended WHERE ended_ms IS NULL AND",
+            _ => "episode WHERE",
+        };
+        let sql = format!(
+            "SELECT * FROM {rows} (started_ms, id) <
+             (CASE WHEN ?1 IS NULL THEN ?2 ELSE (SELECT started_ms FROM episode WHERE id = ?1) END, ?1)
+             ORDER BY started_ms DESC, id DESC"
+        );
+        let mut statement = self.connection.prepare(&sql)?;
+        let episodes = statement.query_map((after, i64::MAX), Episode::read)?;
+
+        let (mut found, mut last) = (Vec::new(), None);
+        for (tried, episode) in episodes.enumerate() {
+            if found.len() == most || tried == MAX_TRIED {
+                return Ok((found, last));
+            }
+            let episode = episode?;
+            last = Some(episode.id);
+            if filter.passes(&episode) {
+                found.push(episode);
+            }
+        }
+        Ok((found, None))
+    }
+
+    /// The episode of a group that event `seq` began; without `seq`, the latest with this number.
+    pub fn one(
+        &self,
+        group: &str,
+        number: u64,
+        seq: Option<i64>,
+    ) -> Result<Option<Episode>, LedgerError> {
+        let sql =
+            "SELECT * FROM episode WHERE grp = ?1 AND (seq = ?2 OR ?2 IS NULL AND number = ?3)
+                   ORDER BY seq DESC, id DESC LIMIT 1";
+        Ok(self.select(sql, (group, seq, number.cast_signed()))?.pop())
+    }
+
+    /// The event that begins the next episode of its group.
+    pub fn next_seq(&self, episode: &Episode) -> Result<Option<i64>, LedgerError> {
+        let sql = "SELECT seq FROM episode WHERE grp = ? AND seq > ? ORDER BY seq LIMIT 1";
+        let mut statement = self.connection.prepare_cached(sql)?;
+        let next = statement.query_row((&episode.group, episode.seq), |row| row.get(0));
+        Ok(next.optional()?)
+    }
+
+    /// The webhooks that brought the alerts of an episode, as long as they are kept.
+    pub fn webhooks(&self, episode: &Episode) -> Result<Vec<Vec<u8>>, LedgerError> {
+        let sql = "SELECT body FROM webhook WHERE length(body) <= ?4 AND seq IN (
+                       SELECT seq FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
+                       AND (seq = ?2 OR what = 'Fired'))
+                   ORDER BY seq LIMIT 9";
+        let next = self.next_seq(episode)?.unwrap_or(i64::MAX);
+        let mut statement = self.connection.prepare(sql)?;
+        let keys = (&episode.group, episode.seq, next, MAX_WEBHOOK);
+        let bodies = statement.query_map(keys, |row| row.get(0))?;
+        Ok(bodies.collect::<Result<_, _>>()?)
+    }
+
+    /// The times in which hosts had a fault, from `since_ms` on.
+    pub fn troubles(&self, since_ms: i64) -> Result<Vec<Trouble>, LedgerError> {
+        let sql = "SELECT host, severity, from_ms, until_ms FROM trouble WHERE until_ms >= ?";
+        let mut statement = self.connection.prepare(sql)?;
+        let past = statement.query_map([since_ms], |row| {
+            Ok(Trouble {
+                host: row.get(0)?,
+                severity: from_word(row, 1)?,
+                from_ms: row.get(2)?,
+                until_ms: row.get(3)?,
+            })
+        })?;
+        let mut troubles: Vec<Trouble> = past.collect::<Result<_, _>>()?;
+
+        // The engine limits the number of these.
+        for episode in self.going_on(usize::MAX)? {
+            troubles.extend(episode.ailing.into_iter().map(|(host, severity)| Trouble {
+                host,
+                severity,
+                from_ms: episode.ailing_ms,
+                until_ms: i64::MAX,
+            }));
+        }
+        Ok(troubles)
+    }
+
+    fn going_on(&self, most: usize) -> rusqlite::Result<Vec<Episode>> {
+        let sql = "SELECT * FROM episode WHERE ended_ms IS NULL ORDER BY id DESC LIMIT ?";
+        self.select(sql, [limit(most)])
+    }
+
+    fn select(&self, sql: &str, keys: impl Params) -> rusqlite::Result<Vec<Episode>> {
+        let mut statement = self.connection.prepare(sql)?;
+        statement.query_map(keys, Episode::read)?.collect()
+    }
+}
+
+fn limit(most: usize) -> i64 {
+    i64::try_from(most).unwrap_or(i64::MAX)
+}
+
+/// The alerts that have the most of these episodes, each with their number.
+#[must_use]
+pub fn frequent(episodes: &[Episode]) -> Vec<(String, usize)> {
+    let mut counts: BTreeMap<&String, usize> = BTreeMap::new();
+    for episode in episodes.iter().filter(|episode| !episode.is_maintenance) {
+        for name in &episode.alerts {
+            *counts.entry(name).or_default() += 1;
         }
     }
-    Ok(found)
+
+    let mut counts = Vec::from_iter(counts);
+    counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+    let first = counts.into_iter().take(FREQUENT);
+    first.map(|(name, count)| (name.clone(), count)).collect()
+}
+
+impl Episode {
+    /// `15 min`, or that it goes on. An end that is no recovery is named.
+    #[must_use]
+    pub fn duration(&self) -> String {
+        let lasted = self.ended_ms.unwrap_or(self.started_ms);
+        let lasted = span(lasted.saturating_sub(self.started_ms));
+        match self.standing {
+            Standing::Firing if self.is_maintenance => "goes on".into(),
+            Standing::Firing => "still firing".into(),
+            Standing::Unknown => {
+                let since = time(self.unknown_ms.unwrap_or(self.started_ms));
+                format!("no data, unknown since {since}")
+            }
+            Standing::Over => lasted,
+            Standing::Removed => format!("removed after {lasted}"),
+            Standing::NoLongerReported => format!("no longer reported after {lasted}"),
+        }
+    }
+
+    /// Whether a warning or a critical alert of it has made a sound at `since_ms` or later.
+    #[must_use]
+    pub fn has_rung_since(&self, since_ms: i64) -> bool {
+        self.severity != Some(Severity::Info) && self.last_rang_ms >= Some(since_ms)
+    }
+}
+
+pub(super) fn time(at_ms: i64) -> String {
+    formatted(at_ms, "%a %d %b %H:%M")
 }

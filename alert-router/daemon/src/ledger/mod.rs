@@ -4,8 +4,8 @@
 //! query uses an index and has a limit, so it is fast with a million alerts.
 
 pub mod episodes;
-pub mod history;
 pub mod reader;
+pub mod timeline;
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -14,8 +14,10 @@ use std::path::{Path, PathBuf};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, Row};
 use serde_json::{Value, json};
+use url::Url;
 
-use crate::journal::FILE;
+use crate::endpoint::refusals;
+use crate::journal::{FILE, store};
 use crate::text::spaced;
 use crate::time::{local, span};
 
@@ -37,14 +39,33 @@ fn open(directory: &Path) -> Result<Connection, LedgerError> {
     }
     let connection = Connection::open_with_flags(&path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
     connection.busy_timeout(std::time::Duration::from_secs(2))?;
-    connection.pragma_update(None, "cache_size", -512)?;
+    let Err(failure) = connection.pragma_update(None, "cache_size", -512) else {
+        return Ok(connection);
+    };
+
+    // SQLite wants to create the log, which this user or this disk may not allow. Without a log no
+    // router has the file open, and all is in it.
+    let url = Url::from_file_path(std::path::absolute(&path).unwrap_or(path));
+    match url {
+        Ok(url) if !directory.join(format!("{FILE}-wal")).exists() => {
+            let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
+            let url = format!("{url}?immutable=1");
+            Ok(Connection::open_with_flags(url, flags)?)
+        }
+        _ => Err(failure.into()),
+    }
+}
+
+fn open_with_episodes(directory: &Path) -> Result<Connection, LedgerError> {
+    let mut connection = open(directory)?;
+    store::add_missing_episodes(&mut connection)?;
     Ok(connection)
 }
 
 /// Receipts shown; older ones are counted.
 const RECEIPTS: i64 = 12;
-/// Lines of one group's story.
-const LINES: i64 = 60;
+/// Decisions and attempts in the story of one group. The newest stay.
+const LINES: usize = 60;
 
 /// One line of a story.
 struct Line {
@@ -141,7 +162,7 @@ fn story(
     }
     let mut lines: Vec<Line> = receipts.into_iter().map(|receipt| receipt.line).collect();
     for group in &groups {
-        lines.extend(decisions(connection, group, oldest)?);
+        lines.extend(decisions(connection, group, oldest)?.into_iter().rev());
         lines.extend(attempts(connection, group, oldest)?);
     }
     lines.sort_by_key(|line| line.seq);
@@ -158,11 +179,13 @@ fn story(
     Ok(text)
 }
 
-/// A journal of format 1 has `Told` for `Delivered`, and `CardLost` for `MessageDeleted`.
+/// The attempts tell what is left out here. A journal of format 1 has `Told` for `Delivered`, and
+/// `CardLost` for `MessageDeleted`.
 fn decisions(connection: &Connection, group: &str, from: i64) -> rusqlite::Result<Vec<Line>> {
     let sql = format!(
         "SELECT seq, at_ms, what, target, reason FROM decision
-         WHERE grp = ?1 AND seq >= ?2 AND what NOT IN ('Started', 'Delivered', 'Told') ORDER BY seq LIMIT {LINES}"
+         WHERE grp = ?1 AND seq >= ?2 AND what NOT IN ('Started', 'Delivered', 'Told', 'Postponed', 'Repeats')
+         ORDER BY seq DESC, n DESC LIMIT {LINES}"
     );
     let line = |row: &Row<'_>| {
         let (what, target, reason): (String, String, String) =
@@ -185,20 +208,27 @@ fn decisions(connection: &Connection, group: &str, from: i64) -> rusqlite::Resul
 }
 
 fn attempts(connection: &Connection, group: &str, from: i64) -> rusqlite::Result<Vec<Line>> {
-    let sql = format!(
-        "SELECT a.seq, a.at_ms, a.target, a.number, a.what, a.ended_ms, a.outcome, a.detail, a.remote
-         FROM decision d JOIN attempt a ON a.seq = d.seq
-         WHERE d.grp = ?1 AND d.seq >= ?2 AND d.what = 'Started' ORDER BY d.seq LIMIT {LINES}"
-    );
-    connection
-        .prepare(&sql)?
-        .query_map((group, from), attempt)?
-        .collect()
+    let sql = "SELECT seq, at_ms, target, number, what, ended_ms, outcome, detail, remote
+               FROM attempt WHERE seq = ?";
+    let mut statement = connection.prepare(sql)?;
+
+    let mut lines = Vec::new();
+    let all = timeline::attempts(connection, group, from, i64::MAX)?;
+    for attempts in all.iter().rev().take(LINES) {
+        let mut line = statement.query_row([attempts.last_seq], attempt)?;
+        if attempts.count > 1 {
+            let (count, first) = (attempts.count, local(attempts.at_ms));
+            let _ = write!(line.words, ", {count} failures since {first}");
+        }
+        lines.push(line);
+    }
+    Ok(lines)
 }
 
 fn attempt(row: &Row<'_>) -> rusqlite::Result<Line> {
     let at_ms: i64 = row.get(1)?;
-    let (target, number, what): (String, i64, String) = (row.get(2)?, row.get(3)?, row.get(4)?);
+    let (target, number, mut what): (String, i64, String) = (row.get(2)?, row.get(3)?, row.get(4)?);
+    timeline::without_claim_of_health(&mut what);
     let end = match (
         row.get::<_, Option<i64>>(5)?,
         row.get::<_, Option<String>>(6)?,
@@ -260,7 +290,7 @@ pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
     let decisions =
         "SELECT seq, at_ms, what, target, reason FROM (SELECT * FROM decision ORDER BY seq DESC LIMIT 10000)
         WHERE what IN ('DeadLetter', 'TargetStopped', 'Dropped', 'Unrouted', 'Unreadable', 'SenderSilent', 'MessageDeleted',
-        'CardLost') OR (what = 'Opened' AND reason LIKE '%its token is refused%') LIMIT 20";
+        'CardLost') OR (what = 'Opened' AND seq IN (SELECT seq FROM alert WHERE name = ?)) LIMIT 20";
     let mut lines: Vec<Line> = connection
         .prepare(attempts)?
         .query_map([], attempt)?
@@ -277,7 +307,7 @@ pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
     lines.extend(
         connection
             .prepare(decisions)?
-            .query_map([], decision)?
+            .query_map([refusals::ALERT], decision)?
             .collect::<Result<Vec<_>, _>>()?,
     );
     lines.sort_by_key(|line| line.seq);

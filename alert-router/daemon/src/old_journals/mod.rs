@@ -2,8 +2,10 @@
 //!
 //! The functions here let a replay follow the release that wrote each event, and [`last_good`]
 //! reads a copy of the configuration with keys that were removed since. The engine's module of the
-//! same name reads old checkpoints and events. The tables are migrated in `journal/store.rs`.
+//! same name reads old checkpoints and events. The tables are migrated in `journal/store.rs`, and
+//! [`episodes`] fills that of the episodes.
 
+pub(crate) mod episodes;
 pub(crate) mod last_good;
 
 use gjallarhorn_engine::event::Event;

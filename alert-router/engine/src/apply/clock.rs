@@ -138,6 +138,7 @@ impl State {
             group.stale = true;
             group.closed_at = Some(at);
             group.record_state_change(at);
+            group.record_episode(context, id);
             group.add_to_timeline(
                 at,
                 &format!("no news for {without_webhook}"),

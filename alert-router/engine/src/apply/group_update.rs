@@ -8,7 +8,7 @@ use super::resolution::by_webhook::Reading;
 use super::resolution::transitions::Transitions;
 use super::returns::QuietReturns;
 use super::{Context, ReceivedWebhook};
-use crate::decision::{Decision, DecisionKind};
+use crate::decision::DecisionKind;
 use crate::describe;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
@@ -66,6 +66,7 @@ impl GroupUpdate<'_, '_> {
         self.close_if_resolved(group, &changes);
         self.log_changes(group, changes, &transitions);
         group.record_unknown(self.context, self.id);
+        group.record_episode(self.context, self.id);
         group.remind_if_due(
             self.context,
             self.id,
@@ -124,6 +125,7 @@ impl GroupUpdate<'_, '_> {
         };
         let all_quiet = !group.stale && new.iter().all(|alert| quiet.contains(alert));
         let all_held = !group.stale && new.iter().all(|one| quiet.contains(one) || is_held(one));
+        group.begin_period(self.context.at);
         group.open = true;
         group.stale = false;
         group.last_ending = None;
@@ -298,12 +300,7 @@ impl GroupUpdate<'_, '_> {
     fn log_changes(&mut self, group: &Group, changes: Changes, transitions: &Transitions) {
         let log = &mut self.context.log;
         if changes.opened {
-            let reason = format!(
-                "episode {}{}{}",
-                group.episode,
-                Decision::BEGINS,
-                group.subject
-            );
+            let reason = format!("episode {} begins: {}", group.episode, group.subject);
             log.record(DecisionKind::Opened, reason).group(self.id);
         }
         if changes.alerts.is_empty() && transitions.is_empty() {
@@ -316,16 +313,7 @@ impl GroupUpdate<'_, '_> {
         }
         for (change, keys) in changes.alerts {
             let (kind, reason) = change.decision();
-            // The history takes the severity of an episode from here.
-            let is_start = matches!(kind, DecisionKind::Fired | DecisionKind::Refired);
-            let severity = if is_start {
-                Decision::end_for(group.severity())
-            } else {
-                String::new()
-            };
-            log.record(kind, format!("{reason}{severity}"))
-                .group(self.id)
-                .alerts(keys);
+            log.record(kind, reason).group(self.id).alerts(keys);
         }
     }
 }

@@ -174,6 +174,7 @@ impl State {
             decision
                 .group(&notified.group)
                 .target(target)
+                .rang(notified.episode, is_heard && !notification.quiet)
                 .alerts(notified.alerts.clone());
         }
         let id = notification

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use super::{Context, ReceivedWebhook};
-use crate::decision::{Decision, DecisionKind};
+use crate::decision::DecisionKind;
 use crate::ending::Ending;
 use crate::fault::{Fault, Part};
 use crate::labels::packed::to_labels;
@@ -142,10 +142,7 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
         name: "Maintenance",
         severity: Severity::Info,
         about: format!("maintenance/{host}"),
-        summary: format!(
-            "{host}{}{until}, its alerts are held back",
-            Decision::MAINTENANCE
-        ),
+        summary: format!("{host}: maintenance until {until}, its alerts are held back"),
         action: format!(
             "If nobody works on it, end this with `sudo gjallarhorn-router maintenance {host} 0s`"
         ),

@@ -215,6 +215,7 @@ impl Group {
             .record(DecisionKind::Delivered, reason)
             .group(&at.id)
             .target(target)
+            .rang(self.episode, matches!(what, What::Announcement { .. }))
             .alerts(alerts);
         let can_edit = context
             .policy

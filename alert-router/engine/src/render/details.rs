@@ -152,12 +152,8 @@ pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDe
         } else {
             group.peak_severity
         },
-        since: group.started_at(),
-        ended_at: if group.open {
-            None
-        } else {
-            Some(group.ended_at().unwrap_or(group.changed_at))
-        },
+        since: group.episode_start(),
+        ended_at: group.episode_end(),
         has_recovered: group.has_recovered(),
         unknown: if group.open {
             unknown::description(group)

@@ -191,7 +191,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                     line::group_mark(group),
                     &line::open_text(group, policy, state.last_event_at),
                 ),
-                since: group.started_at(),
+                since: group.episode_start(),
                 action: alert.and_then(|alert| content::action_among(alert, &[group])),
                 runbook_url: alert.and_then(|alert| links::runbook_url(alert, policy)),
                 maintenance_until: group.maintenance_until,

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::firing::History;
 use super::{DeliveryState, OWN_SENDER, TrackedAlert};
 use crate::ending::Ending;
+use crate::episode::Period;
 use crate::event::Suppression;
 use crate::labels::packed::packed_bytes;
 use crate::names::{AlertKey, DeliveryId, TargetName};
@@ -41,6 +42,9 @@ pub(crate) struct Group {
     pub(crate) flapping: bool,
     pub(crate) opened_at: Timestamp,
     pub(crate) closed_at: Option<Timestamp>,
+    /// Its start and end, as the history has them.
+    #[serde(default)]
+    pub(crate) period: Period,
     /// Until when its end waits for other hosts that its message names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) end_waits_until: Option<Timestamp>,

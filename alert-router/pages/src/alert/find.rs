@@ -3,8 +3,10 @@
 
 use std::path::Path;
 
-use gjallarhorn_daemon::ledger::episodes::{self, Recorded};
+use gjallarhorn_daemon::ledger::LedgerError;
+use gjallarhorn_daemon::ledger::episodes::{Episode, Episodes};
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::ledger::timeline::Step;
 use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
@@ -38,6 +40,36 @@ impl Address {
     }
 }
 
+/// What the ledger has about an episode.
+#[derive(Debug)]
+pub(super) struct Recorded {
+    pub(super) episode: Episode,
+    /// What people did about it, and when its data stayed away.
+    pub(super) steps: Vec<Step>,
+    /// What was sent about it.
+    pub(super) messages: Vec<Step>,
+    /// Whether its group has had no other since.
+    is_latest: bool,
+    /// Those that brought its alerts.
+    webhooks: Vec<Vec<u8>>,
+}
+
+impl Recorded {
+    fn read(directory: &Path, address: &Address) -> Result<Option<Recorded>, LedgerError> {
+        let ledger = Episodes::open(directory)?;
+        let Some(episode) = ledger.one(&address.group.0, address.episode, address.seq)? else {
+            return Ok(None);
+        };
+        Ok(Some(Recorded {
+            steps: ledger.steps(&episode)?,
+            messages: ledger.messages(&episode)?,
+            is_latest: ledger.next_seq(&episode)?.is_none(),
+            webhooks: ledger.webhooks(&episode)?,
+            episode,
+        }))
+    }
+}
+
 /// What is known of an episode.
 #[derive(Debug)]
 pub(super) struct Found {
@@ -62,40 +94,24 @@ impl Found {
         shared: &Shared,
         ledger: &LedgerReader,
     ) -> Option<Found> {
-        let Address {
-            group,
-            episode,
-            seq,
-        } = address.clone();
-        let read = move |directory: &Path| {
-            let Some(recorded) = episodes::one(directory, &group.0, episode, seq)? else {
-                return Ok(None);
-            };
-            let webhooks = episodes::later_webhooks(directory, &recorded)?;
-            Ok(Some((recorded, webhooks)))
-        };
-        let (recorded, later_webhooks) = ledger.if_quick(read).await.flatten().unzip();
-        let is_latest =
-            seq.is_none() || recorded.as_ref().is_some_and(|recorded| recorded.is_latest);
+        let wanted = address.clone();
+        let read = move |directory: &Path| Recorded::read(directory, &wanted);
+        let recorded = ledger.if_quick(read).await.flatten();
+        let is_latest = address.seq.is_none() || recorded.as_ref().is_some_and(|one| one.is_latest);
+
         let (mut live, groups) = {
             let engine = shared.engine();
             (
                 engine
                     .details(&address.group)
-                    .filter(|live| is_latest && live.episode == episode),
+                    .filter(|live| is_latest && live.episode == address.episode),
                 engine.firing_groups(),
             )
         };
         let alerts = match (&mut live, &recorded) {
             // The engine forgets the alerts of an episode once every target has its end.
             (Some(live), _) if !live.alerts.is_empty() => std::mem::take(&mut live.alerts),
-            (_, Some(recorded)) => {
-                let webhooks = recorded
-                    .webhook
-                    .iter()
-                    .chain(later_webhooks.iter().flatten());
-                alerts_of(webhooks)
-            }
+            (_, Some(recorded)) => alerts_of(recorded.webhooks.iter()),
             (Some(_), None) => Vec::new(),
             (None, None) => return None,
         };
@@ -132,17 +148,18 @@ impl Found {
             .or(self.alerts.first())
     }
 
+    /// Its row in the history, if that has its end and the engine knows of no return.
+    pub(super) fn ended(&self) -> Option<&Episode> {
+        let episode = &self.recorded.as_ref()?.episode;
+        let is_closed = self.live.iter().all(|live| live.ended_at.is_some());
+        Some(episode).filter(|episode| is_closed && episode.ended_ms.is_some())
+    }
+
     /// When it ended.
     pub(super) fn ended_at(&self) -> Option<Timestamp> {
-        match &self.live {
-            Some(live) => live.ended_at,
-            None => self
-                .recorded
-                .as_ref()?
-                .listed
-                .episode
-                .ended_ms
-                .map(Timestamp),
+        match self.ended() {
+            Some(episode) => episode.ended_ms.map(Timestamp),
+            None => self.live.as_ref()?.ended_at,
         }
     }
 

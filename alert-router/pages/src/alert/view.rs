@@ -1,12 +1,12 @@
 //! The HTML of the page of an alert.
 
 use askama::Template;
-use gjallarhorn_daemon::ledger::history::Standing;
+use gjallarhorn_daemon::ledger::episodes::Episode;
 use gjallarhorn_daemon::time::{ago, day_and_time, formatted};
-use gjallarhorn_engine::{AlertDetails, Severity, Suppression, Timestamp};
+use gjallarhorn_engine::{AlertDetails, Severity, Standing, Suppression, Timestamp};
 
 use super::buttons::SILENCES;
-use super::find::Found;
+use super::find::{Found, Recorded};
 use crate::facts::problems::{page_path, without_mark};
 use crate::mute::close;
 use crate::runbooks::{self, Filled, Values};
@@ -52,40 +52,22 @@ impl Page<'_> {
             .found
             .recorded
             .as_ref()
-            .map(|recorded| recorded.listed.episode.text.as_str()))
+            .map(|recorded| recorded.episode.text.as_str()))
             .unwrap_or_default()
     }
 
     /// The class of its colour, and its state in words.
     fn state(&self) -> (&'static str, String) {
+        if let Some(episode) = self.found.ended() {
+            return self.recorded_state(episode);
+        }
         let Some(live) = &self.found.live else {
-            let Some(listed) = self
-                .found
-                .recorded
-                .as_ref()
-                .map(|recorded| &recorded.listed)
-            else {
-                return ("unknown", String::new());
-            };
-            let (episode, severity) = (
-                &listed.episode,
-                listed.severity.map_or("alert", Severity::as_str),
-            );
-            let (class, end) = match episode.standing {
-                Standing::Over => ("over", format!("over after {}", episode.duration())),
-                Standing::Removed | Standing::NoLongerReported => ("closed", episode.duration()),
-                Standing::Firing | Standing::Unknown => {
-                    ("unknown", "its end is not known".to_owned())
-                }
-            };
-            return (
-                class,
-                format!(
-                    "{severity} of {}, {end}",
-                    day_and_time(&Timestamp(episode.at_ms), &self.now)
-                ),
-            );
+            let recorded = self.found.recorded.as_ref();
+            return recorded.map_or(("unknown", String::new()), |recorded| {
+                self.recorded_state(&recorded.episode)
+            });
         };
+
         let (severity, since) = (live.severity.as_str(), day_and_time(&live.since, &self.now));
         let lasted = ago(live.ended_at.unwrap_or(self.now).since(live.since));
         match (live.ended_at, live.unknown) {
@@ -103,6 +85,23 @@ impl Page<'_> {
                 format!("{severity} of {since}, closed after {lasted} without a sign of health"),
             ),
         }
+    }
+
+    fn recorded_state(&self, episode: &Episode) -> (&'static str, String) {
+        let (class, end) = match episode.standing {
+            Standing::Over => ("over", format!("over after {}", episode.duration())),
+            Standing::Removed | Standing::NoLongerReported => ("closed", episode.duration()),
+            Standing::Firing | Standing::Unknown => ("unknown", "its end is not known".to_owned()),
+        };
+        let class = if episode.is_maintenance {
+            "closed"
+        } else {
+            class
+        };
+
+        let severity = episode.severity.map_or("alert", Severity::as_str);
+        let since = day_and_time(&Timestamp(episode.started_ms), &self.now);
+        (class, format!("{severity} of {since}, {end}"))
     }
 
     /// Until when it is silenced, by us or by anybody.
@@ -154,37 +153,45 @@ impl Page<'_> {
             .collect()
     }
 
+    /// What happened, by the engine's own timeline while it has one.
+    fn events(&self) -> Vec<(i64, String)> {
+        let mut entries: Vec<(i64, String)> = Vec::new();
+        if let Some(live) = &self.found.live
+            && self.found.ended().is_none()
+        {
+            // Earlier entries belong to an episode that shares its message with this one.
+            let own = live.timeline.iter().filter(|(at, _)| *at >= live.since);
+            entries.extend(own.map(|(at, text)| (at.0, text.clone())));
+
+            let minute = |at_ms: i64| at_ms.div_euclid(60_000);
+            if entries.first().map(|(at_ms, _)| minute(*at_ms)) != Some(minute(live.since.0)) {
+                entries.insert(0, (live.since.0, "began".to_owned()));
+            }
+            return entries;
+        }
+
+        if let Some(Recorded { episode, steps, .. }) = &self.found.recorded {
+            entries.push((episode.started_ms, episode.text.clone()));
+            entries.extend(steps.iter().map(|step| (step.at_ms, step.text.clone())));
+
+            let end = match episode.standing {
+                Standing::Removed => "removed",
+                Standing::NoLongerReported => "no longer reported",
+                _ => "ended",
+            };
+            entries.extend(episode.ended_ms.map(|at_ms| (at_ms, end.to_owned())));
+        }
+        entries
+    }
+
     /// What happened and what was sent, the oldest first.
     fn timeline(&self) -> Vec<(String, String)> {
-        let mut entries: Vec<(i64, String)> = Vec::new();
-        entries.extend(
-            self.found
-                .live
-                .iter()
-                .flat_map(|live| &live.timeline)
-                .map(|(at, text)| (at.0, text.clone())),
-        );
-        if let Some(recorded) = &self.found.recorded {
-            let episode = &recorded.listed.episode;
-            if entries.is_empty() {
-                entries.push((episode.at_ms, episode.text.clone()));
-                entries.extend(
-                    recorded
-                        .steps
-                        .iter()
-                        .chain(&episode.gaps)
-                        .map(|step| (step.at_ms, step.text.clone())),
-                );
-                entries.extend(episode.ended_ms.map(|at_ms| (at_ms, "ended".to_owned())));
-            }
-            entries.extend(
-                episode
-                    .messages
-                    .iter()
-                    .map(|message| (message.at_ms, format!("to {}", message.text))),
-            );
+        let mut entries = self.events();
+        for message in self.found.recorded.iter().flat_map(|one| &one.messages) {
+            entries.push((message.at_ms, message.text.clone()));
         }
         entries.sort_by_key(|(at_ms, _)| *at_ms);
+
         let day = |at_ms: i64| formatted(at_ms, "%F");
         let format = if entries
             .iter()
@@ -203,16 +210,7 @@ impl Page<'_> {
     /// Our runbook for the alert. Without the alert, the ledger still has the name of its rule.
     fn runbook(&self) -> Option<Filled> {
         let Some(alert) = self.alert else {
-            return runbooks::filled(
-                self.found
-                    .recorded
-                    .as_ref()?
-                    .listed
-                    .episode
-                    .alerts
-                    .first()?,
-                None,
-            );
+            return runbooks::filled(self.found.recorded.as_ref()?.episode.alerts.first()?, None);
         };
         let values = Values {
             labels: &alert.subject.labels,

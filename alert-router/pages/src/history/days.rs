@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use gjallarhorn_daemon::api::Api;
 use gjallarhorn_daemon::api::prometheus::{Range, range};
 use gjallarhorn_daemon::ledger::episodes::Trouble;
-use gjallarhorn_daemon::names::{is_host, without_port};
+use gjallarhorn_daemon::names::{bare, is_host, short, without_port};
 use gjallarhorn_daemon::time::formatted;
 use gjallarhorn_engine::{Severity, Timestamp};
 use jiff::ToSpan as _;
@@ -97,6 +97,11 @@ impl Month {
         }
     }
 
+    /// When its first day begins.
+    pub(super) fn start_ms(&self) -> i64 {
+        self.starts.first().unwrap_or(&self.now) * 1000
+    }
+
     /// The date of a day: `3 Dec`.
     pub(super) fn date(&self, day: usize) -> String {
         self.starts
@@ -137,18 +142,16 @@ impl Month {
                 *day = seen.max(*day);
             }
         }
-        let recent = troubles
-            .iter()
-            .filter(|trouble| self.day(trouble.until_ms / 1000).is_some());
+
+        // An info gives no day a colour, so it needs no bar.
         if bars.is_empty() {
-            for trouble in recent
-                .clone()
-                .filter(|trouble| is_host(&trouble.place))
-                .take(MAX_HOSTS)
-            {
-                bars.insert(trouble.place.clone(), vec![Day::NoData; self.starts.len()]);
+            for Trouble { host, severity, .. } in troubles {
+                if *severity > Severity::Info && is_host(host) && bars.len() < MAX_HOSTS {
+                    bars.insert(host.clone(), vec![Day::NoData; self.starts.len()]);
+                }
             }
         }
+
         for Range { metric, values } in &hours.fired {
             for host in ["instance", "node"]
                 .iter()
@@ -162,18 +165,15 @@ impl Month {
                 }
             }
         }
-        // The ledger also has the alerts that Prometheus never had, or has forgotten.
-        for trouble in recent {
-            let Some(days) = bars.get_mut(&trouble.place) else {
-                continue;
-            };
-            let severity = trouble.severity.unwrap_or(Severity::Warning);
-            self.paint(
-                days,
-                severity,
-                trouble.from_ms / 1000,
-                trouble.until_ms / 1000,
-            );
+
+        // The ledger also has the alerts that Prometheus never had, or has forgotten, and it knows
+        // which nodes an alert about a cluster names.
+        for (host, days) in &mut bars {
+            let host = name_in_ledger(host);
+            for trouble in troubles.iter().filter(|trouble| trouble.host == host) {
+                let (from, until) = (trouble.from_ms / 1000, trouble.until_ms / 1000);
+                self.paint(days, trouble.severity, from, until);
+            }
         }
         bars
     }
@@ -222,6 +222,11 @@ impl Month {
     }
 }
 
+/// `odin` for `Odin.home.arpa`.
+pub(super) fn name_in_ledger(host: &str) -> String {
+    short(bare(host)).to_ascii_lowercase()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -267,8 +272,8 @@ mod tests {
         };
         let at_ms = month.starts[27] * 1000;
         let trouble = Trouble {
-            place: "odin".into(),
-            severity: Some(Severity::Critical),
+            host: "odin".into(),
+            severity: Severity::Critical,
             from_ms: at_ms,
             until_ms: at_ms + 1,
         };

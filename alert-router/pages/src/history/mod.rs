@@ -11,11 +11,11 @@ use std::sync::Arc;
 
 use askama::Template;
 use gjallarhorn_daemon::ledger::LedgerError;
-use gjallarhorn_daemon::ledger::episodes::{Filter, Listed, search, troubles};
-use gjallarhorn_daemon::ledger::history::{Frequent, Standing, frequent};
+use gjallarhorn_daemon::ledger::episodes::{Episode, Episodes, Filter, frequent};
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::names::is_host;
 use gjallarhorn_daemon::time::formatted;
-use gjallarhorn_engine::{Severity, Timestamp};
+use gjallarhorn_engine::{Severity, Standing, Timestamp};
 use gjallarhorn_service::http::{Head, Route};
 use jiff::tz::TimeZone;
 use tokio::sync::Mutex;
@@ -24,11 +24,13 @@ use url::form_urlencoded::Serializer;
 
 use crate::facts::problems::ALERT_PATH;
 use crate::{Controls, answer_with_form, runbooks};
-use days::{Day, Hours, Month};
+use days::{Day, Hours, Month, name_in_ledger};
 
 const PATH: &str = "/history";
 /// Episodes on one page.
 const SHOWN: usize = 30;
+/// The most episodes in which the frequent alerts are counted.
+const COUNTED: usize = 500;
 const WEEK_MS: i64 = 7 * 24 * 3_600_000;
 /// How long the answer of Prometheus is shown before it is asked again.
 const FRESH: Duration = Duration::from_secs(60);
@@ -99,6 +101,10 @@ fn body(
             .chars()
             .take(MAX_WORDS)
             .collect(),
+        host: head
+            .query_decoded("host")
+            .filter(|host| is_host(host))
+            .map(|host| name_in_ledger(&host)),
         severity: SEVERITIES
             .into_iter()
             .find(|severity| head.query("severity") == Some(severity.as_str())),
@@ -107,7 +113,9 @@ fn body(
             .find(|(word, _)| head.query("state") == Some(word))
             .map(|(_, is_open)| is_open),
     };
-    let (episodes, older) = search(directory, before.unwrap_or(i64::MAX), SHOWN, &filter)?;
+
+    let ledger = Episodes::open(directory)?;
+    let (episodes, older) = ledger.search(before, SHOWN, &filter)?;
     let month = Month::until(now, &TimeZone::system());
     let mut page = Page {
         filter,
@@ -117,14 +125,18 @@ fn body(
         bars: BTreeMap::new(),
         no_hours: None,
         frequent: Vec::new(),
+        is_whole_week: true,
     };
+
     if before.is_none() && page.filter == Filter::default() {
         page.no_hours = hours.as_ref().err().cloned();
-        page.bars = page
-            .month
-            .bars(&hours.unwrap_or_default(), &troubles(directory)?);
-        page.frequent = frequent(directory, now.0.saturating_sub(WEEK_MS))?;
-        page.frequent.retain(|one| one.count > 1);
+        let troubles = ledger.troubles(page.month.start_ms())?;
+        page.bars = page.month.bars(&hours.unwrap_or_default(), &troubles);
+
+        let week = ledger.since(now.0.saturating_sub(WEEK_MS), COUNTED)?;
+        page.is_whole_week = week.len() < COUNTED;
+        page.frequent = frequent(&week);
+        page.frequent.retain(|(_, count)| *count > 1);
     }
     Ok(page.to_string())
 }
@@ -133,7 +145,7 @@ fn body(
 #[template(path = "history/page.html")]
 struct Page {
     filter: Filter,
-    episodes: Vec<Listed>,
+    episodes: Vec<Episode>,
     /// Where the next page begins.
     older: Option<i64>,
     month: Month,
@@ -141,11 +153,13 @@ struct Page {
     /// Why no day can be green.
     no_hours: Option<String>,
     /// The alerts that fired more than once.
-    frequent: Vec<Frequent>,
+    frequent: Vec<(String, usize)>,
+    /// Whether all episodes of the week were counted.
+    is_whole_week: bool,
 }
 
 impl Page {
-    fn days(&self) -> impl Iterator<Item = &[Listed]> {
+    fn days(&self) -> impl Iterator<Item = &[Episode]> {
         self.episodes.chunk_by(|one, other| day(one) == day(other))
     }
 
@@ -153,6 +167,7 @@ impl Page {
     fn older_query(&self) -> Option<String> {
         let Filter {
             words,
+            host,
             severity,
             is_open,
         } = &self.filter;
@@ -162,6 +177,7 @@ impl Page {
             .map(|(word, _)| word);
         let keys = [
             ("q", Some(words.as_str()).filter(|words| !words.is_empty())),
+            ("host", host.as_deref()),
             ("severity", severity.map(Severity::as_str)),
             ("state", state),
         ];
@@ -191,27 +207,27 @@ impl Page {
     }
 }
 
-fn day(listed: &Listed) -> String {
-    formatted(listed.episode.at_ms, "%A, %-d %B")
+fn day(episode: &Episode) -> String {
+    formatted(episode.started_ms, "%A, %-d %B")
 }
 
-fn time(listed: &Listed) -> String {
-    formatted(listed.episode.at_ms, "%H:%M")
+fn time(episode: &Episode) -> String {
+    formatted(episode.started_ms, "%H:%M")
 }
 
 /// The word for the severity of an episode, which is also the class of its colour.
-fn severity(listed: &Listed) -> &'static str {
-    if listed.episode.is_maintenance() {
+fn severity(episode: &Episode) -> &'static str {
+    if episode.is_maintenance {
         ""
     } else {
-        listed.severity.map_or("", Severity::as_str)
+        episode.severity.map_or("", Severity::as_str)
     }
 }
 
 /// The symbol of an episode, and the class of its duration.
-fn mark(listed: &Listed) -> (&'static str, &'static str) {
-    match listed.episode.standing {
-        _ if listed.episode.is_maintenance() => ("🔧", "soft"),
+fn mark(episode: &Episode) -> (&'static str, &'static str) {
+    match episode.standing {
+        _ if episode.is_maintenance => ("🔧", "soft"),
         Standing::Firing => ("🔔", "bad"),
         Standing::Unknown => ("❔", "unknown"),
         Standing::Over => ("✅", "good"),

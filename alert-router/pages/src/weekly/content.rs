@@ -18,6 +18,8 @@ use crate::facts::problems::{Problem, facts_about, page_path, problems, without_
 use crate::status::overview::overview;
 
 const WEEK_MS: i64 = 7 * 24 * 3600 * 1000;
+/// The most episodes that are counted.
+const MAX_EPISODES: usize = 2000;
 /// A week with shorter gaps, such as those of reboots, can still be green.
 const LONG_GAP: Duration = Duration::from_secs(3600);
 
@@ -41,8 +43,13 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
         }
     };
     let rang = ledger
-        .if_quick(move |directory| episodes::rang(directory, now.0 - WEEK_MS))
-        .await;
+        .if_quick(move |directory| episodes::since(directory, now.0 - WEEK_MS, MAX_EPISODES))
+        .await
+        .map(|mut week| {
+            week.retain(|episode| episode.has_rung_since(now.0 - WEEK_MS));
+            let line = |one: episodes::Episode| (one.severity.unwrap_or_default(), one.text);
+            Vec::from_iter(week.into_iter().map(line))
+        });
     let open = problems(shared.engine().firing_groups());
     // Without Alertmanager, only Prometheus knows of an alert that was silenced before it fired.
     let mut in_prometheus = Vec::new();

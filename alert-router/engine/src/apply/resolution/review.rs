@@ -369,6 +369,7 @@ impl Group {
             self.close(context, id);
         }
         self.record_unknown(context, id);
+        self.record_episode(context, id);
         // Alertmanager repeats no alert that it has lost.
         let is_unrepeated = |alert: &TrackedAlert| {
             alert.severity == Severity::Critical

@@ -10,7 +10,8 @@ use gjallarhorn_daemon::api::alertmanager::{Routed, named};
 use gjallarhorn_daemon::api::prometheus_pages::{Alert, Alerts};
 use gjallarhorn_daemon::catalogue::LABEL;
 use gjallarhorn_daemon::config::Config;
-use gjallarhorn_daemon::ledger::history::{Episode, attempts_of, episodes};
+use gjallarhorn_daemon::ledger::episodes::{Episode, Episodes};
+use gjallarhorn_daemon::ledger::timeline::Attempt;
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_engine::Labels;
 use gjallarhorn_service::Timestamp;
@@ -226,7 +227,7 @@ groups:
     fn wait_for_delivery(&self) -> Result<usize> {
         let explain = format!("See: sudo gjallarhorn-router explain {NAME}");
         let answered = || {
-            let attempts = attempts_of(&self.config.state_dir, &self.episode()?).ok()?;
+            let (_, attempts) = self.episode()?;
             if attempts.is_empty() || attempts.iter().any(|one| one.outcome.is_none()) {
                 return None;
             }
@@ -235,7 +236,7 @@ groups:
         let attempts = until(STEP, answered)
             .with_context(|| format!("the router does not send it. {explain}"))?;
         if let Some(failed) = attempts.iter().find(|one| one.outcome != Some(Ok(()))) {
-            bail!("{}. {explain}", failed.message().text);
+            bail!("{}. {explain}", failed.text());
         }
         let targets = Vec::from_iter(attempts.iter().map(|one| one.target.as_str()));
         print(&format!("  4/5 delivered to {}\n", targets.join(", ")));
@@ -245,18 +246,20 @@ groups:
     /// Waits until each of the `sent` messages has its end, so that nothing follows once `setup`
     /// has ended.
     fn wait_for_end(&self, sent: usize) -> Option<Episode> {
-        let is_told =
-            |episode: &Episode| episode.ended_ms.is_some() && episode.messages.len() >= 2 * sent;
-        until(END, || self.episode().filter(is_told))
+        until(END, || {
+            let (episode, attempts) = self.episode()?;
+            (episode.ended_ms.is_some() && attempts.len() >= 2 * sent).then_some(episode)
+        })
     }
 
-    fn episode(&self) -> Option<Episode> {
-        let is_new =
-            |episode: &Episode| episode.at_ms.unsigned_abs() / 1000 >= self.began + AFTER_RELOAD;
-        episodes(&self.config.state_dir, i64::MAX, 50)
-            .ok()?
-            .into_iter()
-            .find(|episode| episode.alerts.contains(NAME) && is_new(episode))
+    fn episode(&self) -> Option<(Episode, Vec<Attempt>)> {
+        let since_ms = i64::try_from((self.began + AFTER_RELOAD) * 1000).ok()?;
+        let ledger = Episodes::open(&self.config.state_dir).ok()?;
+
+        let mut episodes = ledger.since(since_ms, usize::MAX).ok()?.into_iter();
+        let episode = episodes.find(|one| one.alerts.contains(NAME) && one.heard_ms >= since_ms)?;
+        let attempts = ledger.attempts(&episode).ok()?;
+        Some((episode, attempts))
     }
 }
 
