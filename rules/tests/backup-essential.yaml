@@ -133,6 +133,7 @@ tests:
               action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
               description: "Some files or volumes are missing in the newest backup. Older ones are not affected."
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
+              subjects: ""
               runbook_url: /runbooks/BackupIncomplete
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: nas, result: failed}
             exp_annotations:
@@ -142,6 +143,7 @@ tests:
               action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
               description: "Nothing can be restored from the newest backup. Older ones are not affected."
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
+              subjects: ""
               runbook_url: /runbooks/BackupIncomplete
     promql_expr_test:
       - {expr: 'ALERTS{alertname="BackupIncomplete",target="home"}', eval_time: 1h, exp_samples: []}

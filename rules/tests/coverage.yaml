@@ -266,6 +266,7 @@ tests:
               action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
               description: "Some files or volumes are missing in the newest backup. Older ones are not affected. Failed volumes: web/db web/mail"
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
+              subjects: "web/db web/mail"
               runbook_url: /runbooks/BackupIncomplete
 
   - name: a claim that was restored and is backed up every night

@@ -150,6 +150,7 @@ tests:
               action: "Load the key: `sudo zfs load-key tank/safe`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder."
               description: "Encrypted data on tank could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected'
+              subjects: "tank/safe/papers"
               runbook_url: /runbooks/ZfsDatasetLocked
       - alertname: ZfsDatasetUnmounted
         eval_time: 15m
@@ -162,6 +163,7 @@ tests:
               action: "See whether programs have written into the empty folder: a mount would hide that. Then mount the datasets as the runbook says."
               description: "Data on tank was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected'
+              subjects: "tank/media"
               runbook_url: /runbooks/ZfsDatasetUnmounted
 
   - name: many datasets are one alert
@@ -193,6 +195,7 @@ tests:
               action: "Load the key: `sudo zfs load-key tank/safe`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder."
               description: "Encrypted data on tank could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected'
+              subjects: "tank/safe tank/safe/papers"
               runbook_url: /runbooks/ZfsDatasetLocked
       - alertname: ZfsDatasetUnmounted
         eval_time: 15m
@@ -205,6 +208,7 @@ tests:
               action: "See whether programs have written into the empty folder: a mount would hide that. Then mount the datasets as the runbook says."
               description: "Data on tank was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing."
               condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected'
+              subjects: "tank/media tank/media/films"
               runbook_url: /runbooks/ZfsDatasetUnmounted
 
   - name: a read-only pool

@@ -20,6 +20,7 @@ tests:
             exp_annotations:
               evidence: "fault 720 720 HostDiskFull/critical/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: the system disk is 95 % full, only 1.5 GiB left. Delete files before programs fail"
+              subjects: "/"
               <<: &host_disk_full
                 over: "pi-2: full disk alert cleared"
                 action: >-

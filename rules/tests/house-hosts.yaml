@@ -26,6 +26,7 @@ tests:
               summary: "pi-2: the system disk is 91 % full, 2.7 GiB left. See what is large with du"
               over: "pi-2: the system disk, disk space alert cleared"
               action: "Find what is large: `sudo du -xh -t 10M \"/\" | sort -h | tail -20`."
+              subjects: "/"
               <<: &host_disk_filling
                 description: Programs fail when they write to a full disk.
                 condition: >-
@@ -39,6 +40,7 @@ tests:
               over: "pi-3: /boot, disk space alert cleared"
               action: >-
                 Find what is large: `sudo du -xh -t 10M "/boot" | sort -h | tail -20`. Delete no kernel by hand: the runbook has the steps.
+              subjects: "/boot"
               <<: *host_disk_filling
 
   - name: inodes run out
@@ -61,6 +63,7 @@ tests:
             exp_annotations:
               evidence: "fault 2100 2100 HostInodesLow/warning/node/pi-2//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: /srv has too many files (2% of inodes left), soon no new ones. Delete old ones"
+              subjects: "/srv"
               <<: &host_inodes_low
                 over: "pi-2: /srv, too many files alert cleared"
                 action: "Find folders with many small files: `sudo du -x --inodes -t 1000 \"/srv\" | sort -n | tail -20`."

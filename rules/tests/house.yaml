@@ -29,6 +29,7 @@ tests:
                 The file system found damaged data within the last day. Many systems then stop all writing, although the disk
                 still looks writable.
               condition: 'time() - house_filesystem_last_error_timestamp_seconds < 86400'
+              subjects: ""
               runbook_url: /runbooks/DiskErrors
       - {alertname: DiskErrors, eval_time: 1h, exp_alerts: []}
       - {alertname: EccNotReported, eval_time: 55m, exp_alerts: []}

@@ -29,6 +29,7 @@ tests:
             exp_annotations:
               evidence: "fault 120 120 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15"
               summary: "odrerir: swap is on again (zram0, brought back by rpi-swap)"
+              subjects: "/dev/zram0"
               <<: &swap
                 over: "odrerir: swap alert cleared"
                 action: >-
@@ -46,6 +47,7 @@ tests:
             exp_annotations:
               evidence: "fault 420 420 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15"
               summary: "odrerir: swap is off only until the next boot. Remove what turns it on"
+              subjects: ""
               <<: *swap
       - {alertname: NodeSwapOn, eval_time: 8m30s, exp_alerts: []}
 
@@ -70,12 +72,13 @@ tests:
             exp_annotations:
               evidence: "fault 120 120 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15"
               summary: "odrerir: swap is on (zram0 and 1 more, brought back by zram-generator)"
+              subjects: "/dev/zram0 /var/swap"
               <<: *swap
       - alertname: NodeSwapOn
         eval_time: 8m
         exp_alerts:
           - exp_labels: *odrerir
-            exp_annotations: {evidence: "fault 480 480 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: swap is on (/var/swap, cause unknown)", <<: *swap}
+            exp_annotations: {evidence: "fault 480 480 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: swap is on (/var/swap, cause unknown)", subjects: "/var/swap", <<: *swap}
 
   - name: three ways in which names disagree
     interval: 1m

@@ -81,6 +81,7 @@ tests:
                 An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts
                 for one.
               condition: 'count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1'
+              subjects: "pi-2 pi-3"
               runbook_url: /runbooks/NodeMachineIdDuplicate
 
   - name: what a node boots with

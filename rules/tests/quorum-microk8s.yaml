@@ -160,6 +160,7 @@ tests:
               action: "See the versions and the order: `gjallarhorn-exporter explain quorum`. Upgrade by one minor version at a time."
               description: "API servers may differ by one minor version. A worker may be up to three older than they are, and never newer."
               condition: 'min by (cluster) (quorum_kubernetes_version_supported) == 0'
+              subjects: "pi-2"
               runbook_url: "/runbooks/VersionSkewUnsupported"
 
   - name: the lists differ, no node, and another alert explains pi-3

@@ -24,6 +24,7 @@ tests:
               action: "See the versions and the order: `gjallarhorn-exporter explain quorum`. Before each node: `gjallarhorn-exporter safe-to-stop --wait NODE`."
               description: "The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that is asked."
               condition: 'max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)'
+              subjects: "pi-2 pi-3"
               runbook_url: "/runbooks/UpgradeUnfinished"
       - alertname: UpgradeUnfinished
         eval_time: 1472m
@@ -36,5 +37,6 @@ tests:
               action: "See the versions and the order: `gjallarhorn-exporter explain quorum`. Before each node: `gjallarhorn-exporter safe-to-stop --wait NODE`."
               description: "The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that is asked."
               condition: 'max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)'
+              subjects: "pi-3"
               runbook_url: "/runbooks/UpgradeUnfinished"
       - {alertname: UpgradeUnfinished, eval_time: 1496m}

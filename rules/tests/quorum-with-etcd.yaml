@@ -23,6 +23,7 @@ tests:
               action: "Compact and defragment the database, then disarm the alarm. The runbook has the steps."
               description: "etcd has raised the alarm NOSPACE. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max by (cluster, alarm) (quorum_alarm) == 1'
+              subjects: ""
               runbook_url: /runbooks/EtcdAlarm
       - {alertname: EtcdAlarm, eval_time: 14m, exp_alerts: []}
       - alertname: EtcdAlarm
@@ -36,6 +37,7 @@ tests:
               action: "Stop and replace the member, then disarm the alarm. The runbook has the steps."
               description: "etcd has raised the alarm CORRUPT. Running pods keep running, but nothing can be started, moved or changed."
               condition: 'max by (cluster, alarm) (quorum_alarm) == 1'
+              subjects: "pi-2"
               runbook_url: /runbooks/EtcdAlarm
 
   - name: a voter and a learner are down

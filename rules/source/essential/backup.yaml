@@ -259,6 +259,8 @@ groups:
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
             {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in
             the newest backup.{{ end }} Older ones are not affected.${name_failed_parts}
+          subjects: >-
+            {{ range $at, $one := ${failed_parts} }}{{ if $at }} {{ end }}{{ .Labels.part }}{{ end }}
           runbook_url: /runbooks/BackupIncomplete
 
       - alert: BackupShrunk

@@ -137,6 +137,8 @@ groups:
           description: >-
             Encrypted data on {{ $labels.pool }} could be used before the last boot, and its key is not loaded now. Programs may
             start with empty folders, and backups of them copy nothing.
+          subjects: >-
+            {{ range $at, $one := query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) | sortByLabel "dataset" }}{{ if $at }} {{ end }}{{ .Labels.dataset }}{{ end }}
           runbook_url: /runbooks/ZfsDatasetLocked
 
       - alert: ZfsDatasetUnmounted
@@ -167,6 +169,8 @@ groups:
           description: >-
             Data on {{ $labels.pool }} was mounted before the last boot and is not now. Programs may start with empty folders, and
             backups of them copy nothing.
+          subjects: >-
+            {{ range $at, $one := query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool) | sortByLabel "dataset" }}{{ if $at }} {{ end }}{{ .Labels.dataset }}{{ end }}
           runbook_url: /runbooks/ZfsDatasetUnmounted
 
       - alert: ZfsPoolReadOnly

@@ -129,6 +129,7 @@ groups:
             {{- if match "^(/|/var|/var/log)?$" ${mount_point} }} The runbook says what is safe to delete.{{ end }}
           description: >-
             Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
+          subjects: ${find_mount} {{ ${mount_point} }}
           runbook_url: /runbooks/HostDiskFull
 
       - alert: HostDiskFilling
@@ -184,6 +185,7 @@ groups:
             Find what is large: `sudo du -xh -t 10M ${quoted_folder} | sort -h | tail -20`.
             {{- if match "^/boot" ${mount_point} }} Delete no kernel by hand: the runbook has the steps.{{ end }}
           description: Programs fail when they write to a full disk.
+          subjects: ${find_mount} {{ ${mount_point} }}
           runbook_url: /runbooks/HostDiskFilling
 
       - alert: HostInodesLow
@@ -215,6 +217,7 @@ groups:
             Find folders with many small files: `sudo du -x --inodes -t 1000 ${quoted_folder} | sort -n | tail -20`.
           description: >-
             Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
+          subjects: ${find_mount} {{ ${mount_point} }}
           runbook_url: /runbooks/HostInodesLow
 
       - alert: HostDiskMissing

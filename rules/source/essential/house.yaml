@@ -99,6 +99,7 @@ groups:
           description: >-
             The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks
             writable.
+          subjects: ${find_mount} {{ ${mount_point} }}
           runbook_url: /runbooks/DiskErrors
 
       - alert: EccNotReported

@@ -202,6 +202,8 @@ groups:
           description: >-
             The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that
             is asked.
+          subjects: >-
+            {{ range $at, $one := ${behind} }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}
           runbook_url: /runbooks/UpgradeUnfinished
 
       - alert: VersionSkewUnsupported
@@ -223,6 +225,8 @@ groups:
             See the versions and the order: `gjallarhorn-exporter explain quorum`. Upgrade by one minor version at a time.
           description: >-
             API servers may differ by one minor version. A worker may be up to three older than they are, and never newer.
+          subjects: >-
+            {{ range $at, $one := query (printf `group by (node) (quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}
           runbook_url: /runbooks/VersionSkewUnsupported
 
       - alert: NodeListMismatch

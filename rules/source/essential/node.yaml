@@ -44,6 +44,8 @@ groups:
           description: >-
             Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does
             not refuse to run with swap.
+          subjects: >-
+            {{ range $at, $one := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" }}{{ if $at }} {{ end }}{{ .Labels.device }}{{ end }}
           runbook_url: /runbooks/NodeSwapOn
 
       - alert: NodeHostnameMismatch
@@ -146,4 +148,6 @@ groups:
             Give all but one a new machine-id, one host at a time. The runbook has the steps.
           description: >-
             An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
+          subjects: >-
+            {{ range $at, $one := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" }}{{ if $at }} {{ end }}{{ stripPort .Labels.instance }}{{ end }}
           runbook_url: /runbooks/NodeMachineIdDuplicate

@@ -219,6 +219,8 @@ groups:
             {{- else }}Stop and replace the member{{ end }}, then disarm the alarm. The runbook has the steps.
           description: >-
             etcd has raised the alarm {{ $labels.alarm }}. Running pods keep running, but nothing can be started, moved or changed.
+          subjects: >-
+            {{ if ne $labels.alarm "NOSPACE" }}{{ range $at, $one := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}{{ end }}
           runbook_url: /runbooks/EtcdAlarm
 
       - alert: QuorumNoTolerance

@@ -177,8 +177,10 @@ impl GroupUpdate<'_, '_> {
             merge.apply(group, effect, alert);
             let change = match effect {
                 Effect::Known(index) => {
-                    changes.texts |=
-                        alert.status == Status::Firing && group.alerts[index].update(alert);
+                    if alert.status == Status::Firing {
+                        changes.texts |= group.alerts[index].update(alert);
+                        group.learn_subject(index);
+                    }
                     continue;
                 }
                 Effect::New if alert.status == Status::Firing && !fired_before => Change::Fired,
@@ -255,6 +257,7 @@ impl GroupUpdate<'_, '_> {
         group.peak_severity = group.peak_severity.max(severity);
         if group.subject.is_empty() {
             group.subject = describe::subject(group);
+            group.note_several_hosts();
         }
         group.last_webhook_at = self.context.at;
         if changes.alert_state() || changes.texts || group.sender.is_empty() {

@@ -5,12 +5,17 @@
 use std::collections::BTreeMap;
 
 use super::Context;
-use crate::labels::packed::PackedLabels;
 use crate::names::GroupId;
 use crate::state::{Group, Inhibition, State, nodes};
 use crate::time::Timestamp;
 
-const ALL_BACK: &str = "home: all hosts are back, alert cleared";
+impl Group {
+    /// Remembers whether a message is about several hosts. Its alert names fewer as they return.
+    pub(super) fn note_several_hosts(&mut self) {
+        let mut down = self.alerts.iter().filter(|one| nodes::is_host_down(one));
+        self.told_of_several_hosts = down.any(|alert| nodes::of(alert).len() > 1);
+    }
+}
 
 impl State {
     /// Decides until when the ends of such messages wait.
@@ -33,27 +38,6 @@ impl State {
         for (id, until) in changes {
             self.update_group(context.policy, &id, |group| {
                 group.end_waits_until = Some(until);
-            });
-        }
-        let has_host_down = |group: &Group| group.firing().any(nodes::is_host_down);
-        if !self.groups.values().any(has_host_down) {
-            self.say_that_all_are_back(context);
-        }
-    }
-
-    /// The rule's text for the end names one host, because it cannot know when the others return.
-    fn say_that_all_are_back(&mut self, context: &Context<'_>) {
-        // A message about one host begins with its name.
-        let groups = self.groups.iter().filter(|(_, group)| {
-            group.subject.starts_with("home: ") && group.alerts.iter().any(nodes::is_host_down)
-        });
-        for id in Vec::from_iter(groups.map(|(id, _)| id.clone())) {
-            self.update_group(context.policy, &id, |group| {
-                for alert in &mut group.alerts {
-                    let mut texts = alert.annotations.to_labels();
-                    texts.insert("over".to_owned(), ALL_BACK.to_owned());
-                    alert.annotations = PackedLabels::from(&texts);
-                }
             });
         }
     }

@@ -187,6 +187,9 @@ impl State {
                 group.watch(notification, notified, id);
             }
             group.record_delivery(context.at, notification, notified, message.clone());
+            if notification.announces() && group.open {
+                group.note_several_hosts();
+            }
             if is_heard {
                 group.heard_revision = group.heard_revision.max(notified.revision);
             }

@@ -13,6 +13,7 @@ use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
 use crate::state::Group;
 use crate::state::history::{DAY, HistoryByAlert};
+use crate::state::mute::Return;
 use crate::state::subject::Subject;
 use crate::state::tracked_alert::alert_key;
 use crate::time::Timestamp;
@@ -53,9 +54,12 @@ impl QuietReturns {
         for (alert, effect) in beginning {
             let key = alert_key(alert);
             let subject = Subject::of(alert);
-            // The same fault has another start, or the partner has found its new subject first.
-            let goes_on = matches!(effect, Effect::Supersede(_) | Effect::NewSubject(_));
-            if group.return_under_mute(&alert.fingerprint, subject, goes_on) {
+            let how = match effect {
+                Effect::Supersede(_) => Return::WithAnotherStart,
+                Effect::NewSubject(_) => Return::WithNewSubject,
+                _ => Return::AfterEnd,
+            };
+            if group.return_under_mute(&alert.fingerprint, subject, how) {
                 found.insert(key, Reason::Muted);
             } else if Severity::of(&alert.labels) == Severity::Warning
                 && history.within(DAY, &key, subject, at) >= DAILY_RINGS

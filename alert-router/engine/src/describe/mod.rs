@@ -27,6 +27,7 @@ pub(crate) use tidy::MAX_TEXT;
 use crate::labels::affected_object::host;
 use crate::names::{AlertKey, hash_number};
 use crate::policy::Severity;
+use crate::state::subject::is_ours;
 use crate::state::watchdog::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
 use crate::text::{cut, shared};
@@ -36,8 +37,8 @@ use crate::time::Timestamp;
 const MAX_SUBJECT: usize = 78;
 
 /// A number that an alert shares with the same alert of another replica of Prometheus; `None` if it
-/// has neither evidence nor such a label. Without evidence the text counts, because `replica` may
-/// also name the thing that is broken.
+/// has neither evidence nor such a label. The text of another project's rule counts, because
+/// `replica` may also name the thing that is broken.
 pub(crate) fn replica_id(alert: &TrackedAlert) -> Option<u64> {
     if let Some(id) = alert.certainty().replica_id {
         return Some(id);
@@ -50,11 +51,12 @@ pub(crate) fn replica_id(alert: &TrackedAlert) -> Option<u64> {
         .labels
         .iter()
         .filter(|(name, _)| !REPLICA_LABELS.contains(name));
-    Some(hash_number(
-        others
-            .flat_map(|(name, value)| [name, value])
-            .chain([short_text(alert).as_str()]),
-    ))
+    let others = others.flat_map(|(name, value)| [name, value]);
+    let runbook = alert.annotations.get("runbook_url");
+    if is_ours(alert.labels.get("alertname"), runbook) {
+        return Some(hash_number(others));
+    }
+    Some(hash_number(others.chain([short_text(alert).as_str()])))
 }
 
 /// Describes a group in one line: its firing alerts, or all alerts if none fires.

@@ -23,10 +23,12 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
     if let [notified] = notification.groups.as_slice()
         && let Some(group) = state.groups.get(&notified.group)
         && let Some(own) = group.firing().next()
-        && let Some(summary) = own.annotations.get("summary")
         && nodes::of(own).len() > 1
     {
-        alerts.retain(|alert| alert.annotations.get("summary") != Some(summary));
+        alerts.retain(|alert| {
+            alert.labels.get("alertname") != own.labels.get("alertname")
+                || nodes::of(alert) != nodes::of(own)
+        });
     }
     if alerts.is_empty() {
         return;

@@ -343,6 +343,10 @@ pub(super) fn subject(group: &Group) -> String {
 
 /// The rule's text for the end, if all alerts of the group have the same.
 fn rule_text(group: &Group) -> Option<String> {
+    // The rule's text names one host, because it cannot know when the others return.
+    if group.told_of_several_hosts {
+        return Some("home: alert about several hosts cleared".to_owned());
+    }
     shared(group.alerts.iter().map(describe::resolved_text))
 }
 

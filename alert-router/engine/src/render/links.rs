@@ -135,7 +135,11 @@ pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<Strin
 
 /// The file of the runbook, if it is one of this project.
 pub(super) fn own_runbook(alert: &TrackedAlert) -> Option<&str> {
-    let url = annotated(alert, ["runbook_url", "runbook"])?;
+    runbook_name(annotated(alert, ["runbook_url", "runbook"])?)
+}
+
+/// The same for the address of a runbook.
+pub(crate) fn runbook_name(url: &str) -> Option<&str> {
     url.strip_prefix(RUNBOOKS)
         .or_else(|| url.strip_prefix(OLD_RUNBOOKS))
 }

@@ -19,7 +19,7 @@ mod discord;
 mod escape;
 mod infos;
 mod line;
-mod links;
+pub(crate) mod links;
 mod mail;
 mod message;
 pub(crate) mod muted;

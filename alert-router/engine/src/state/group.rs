@@ -48,6 +48,9 @@ pub(crate) struct Group {
     /// Until when its end waits for other hosts that its message names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) end_waits_until: Option<Timestamp>,
+    /// Its newest message said that several hosts are down.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) told_of_several_hosts: bool,
     /// The highest severity that fired.
     pub(crate) peak_severity: Severity,
     /// The subject of mails. It stays the same until every target was sent the end, so that they

@@ -17,7 +17,7 @@ mod groups;
 pub(crate) mod history;
 mod index;
 mod inhibitions;
-mod mute;
+pub(crate) mod mute;
 pub(crate) mod nodes;
 pub(crate) mod outage;
 pub(crate) mod partner;

@@ -14,6 +14,16 @@ use crate::time::Timestamp;
 /// An alert that keeps returning is fixed once it has stayed away for this long.
 const FIXED_AFTER: Duration = Duration::from_secs(24 * 3600);
 
+/// How an alert fires again.
+#[derive(Clone, Copy)]
+pub(crate) enum Return {
+    AfterEnd,
+    /// The same fault goes on.
+    WithAnotherStart,
+    /// It has not ended, and has got another disk or node.
+    WithNewSubject,
+}
+
 impl Group {
     /// The mute for alerts that a person has seen; `None` if none of them can ring again.
     pub(crate) fn new_mute(&self, seen: &Firings, until: Timestamp) -> Option<Mute> {
@@ -79,27 +89,51 @@ impl Group {
         ringing.map(|alert| self.mute_of(alert)).min().flatten()
     }
 
-    /// Records that an alert fires again, or with `goes_on` that it has not ended between. Returns
-    /// whether a 🔕 covers that. Those that do not, end for this alert.
+    /// Records that an alert fires again. Returns whether a 🔕 covers that. Those that do not, end
+    /// for this alert.
     pub(crate) fn return_under_mute(
         &mut self,
         fingerprint: &str,
         subject: Subject,
-        goes_on: bool,
+        how: Return,
     ) -> bool {
         let alert = alert_hash(fingerprint);
-        let covers = |muted: &MutedAlert| {
-            muted.subject.is_same(subject) && (muted.covers_returns || goes_on)
+        let covers = |muted: &MutedAlert| match how {
+            Return::AfterEnd => muted.covers_returns && muted.subject.is_same(subject),
+            Return::WithAnotherStart => muted.subject.is_same(subject),
+            // The partner may have found it first.
+            Return::WithNewSubject => muted.subject == subject,
         };
         let mut is_covered = false;
         for mute in self.mutes_mut() {
-            if mute.alerts.get(&alert).is_some_and(covers) {
+            if let Some(muted) = mute.alerts.get_mut(&alert).filter(|muted| covers(muted)) {
+                muted.subject.learn(subject);
                 is_covered = true;
             } else {
                 mute.alerts.remove(&alert);
             }
         }
         is_covered
+    }
+
+    /// Gives the names that a firing alert has now to the records of it that have none.
+    pub(crate) fn learn_subject(&mut self, index: usize) {
+        let (alert, starts_at) = self.alerts[index].firing_id();
+        let subject = self.alerts[index].subject();
+        if !subject.is_named() {
+            return;
+        }
+
+        for firing in &mut self.history.0 {
+            if (firing.alert, firing.starts_at) == (alert, starts_at) {
+                firing.subject.learn(subject);
+            }
+        }
+        for mute in self.mutes_mut() {
+            if let Some(muted) = mute.alerts.get_mut(&alert) {
+                muted.subject.learn(subject);
+            }
+        }
     }
 
     /// Records which muted alerts have ended, and ends the mutes that cover nothing any more.

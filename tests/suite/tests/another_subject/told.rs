@@ -109,7 +109,7 @@ fn power_cut(returning: &[&str]) -> Result<Vec<Vec<Message>>> {
 
 #[test]
 #[ignore = "needs promtool"]
-fn hosts_that_return_one_by_one_do_not_ring_and_the_end_is_about_all() -> Result<()> {
+fn hosts_that_return_one_by_one_do_not_ring_and_the_end_names_none() -> Result<()> {
     for returning in [
         ["pi-1", "pi-2", "pi-3", "pi-4", "odin"],
         ["pi-4", "pi-3", "odin", "pi-2", "pi-1"],
@@ -119,7 +119,7 @@ fn hosts_that_return_one_by_one_do_not_ring_and_the_end_is_about_all() -> Result
             let mut ends = messages.iter().filter(|one| one.line.starts_with('✅'));
             assert!(ends.clone().count() > 0);
             assert!(
-                ends.all(|one| one.second > 31 * 60 && one.line.contains("all hosts are back"))
+                ends.all(|one| one.second > 31 * 60 && one.line.contains("several hosts"))
             );
         }
     }
