@@ -49,7 +49,8 @@ rows:
         by: [instance, target, item]
         known: "backup_last_success_timestamp_seconds{@}"
         ask:
-          - {expr: "@backup_state(@)"}
+          - verdict: backup
+            expr: "@verdict(backup) and on (instance, target) (@had(backup_target_info{@}) or @had(backup_last_success_timestamp_seconds{@}))"
           - {expr: "max by (instance, target, item) (@age(backup_read_back_timestamp_seconds{@}))"}
           - expr: max by (instance, target, item) (time() - (backup_last_success_start_timestamp_seconds{@} > 0))
             has: "@succeeded(@)"
@@ -60,13 +61,7 @@ rows:
           - {expr: "max by (instance, target, item) (backup_usual_size_bytes{@})", has: "@had(backup_usual_size_bytes{@})"}
           - {expr: "max by (instance, target, item) (backup_snapshots{@})", has: "@had(backup_snapshots{@})"}
         columns:
-          - of: A
-            as: State
-            words:
-              {0: read back green, "0.25": made green, 1: by hand blue, "1.5": has an alert orange, "1.75": not known orange,
-               2: paused blue, 3: shrunk orange, 4: none yet orange,
-               5: incomplete orange, 6: lacks part orange, 7: FAILED red, 8: EMPTY red, 9: test failed red, 10: OVERDUE red, 11: DAMAGED red,
-               12: LOST red}
+          - {of: A, as: State}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
           - {of: C, as: Age of data, unit: dtdurations}

@@ -31,6 +31,7 @@ terms:
       or label_join(group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), "item", "", "target")
     )
     or gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"} == 1
+  optional(host|smart|pi): "@optional(pi)"
   optional(.*): &any "@optional(pi) or @optional(backup)"
   optional($role): *any
   # Sources whose last reading failed, or that have missed three readings and five minutes.
@@ -58,7 +59,9 @@ terms:
   scraped: "%1 and on (job, instance) up == 1"
   # What a house has: the series of the selector %1 of the last day.
   had: last_over_time(%1[1d])
-  # The same for a part that the sources %2 read, also where they have failed for longer.
+  # For so long a thing has "no data" after it has disappeared: somebody sees in the morning what happened at night.
+  lately: last_over_time(%1[12h])
+  # As `had`, for a part that the sources %2 read, also where they have failed for longer.
   had_or_fails: '@had(%1) or gjallarhorn_source_state{@host,source=~"%2",state!~"ok|absent|unsupported"} == 1'
   # -1 if exporters answer, and none has the roles %1.
   unused: >-
@@ -68,12 +71,15 @@ terms:
   responds: "@scrapes or 0 * group by (job, instance) (@down(.*))"
   # A host has a role about a machine, or a node_exporter. The chart's pod for backups has neither.
   no_host: >-
-    (@had(gjallarhorn_role_expected) == 1 or up{job=~".*gjallarhorn-exporter-backup"})
-    unless on (instance) (@had(gjallarhorn_role_expected{role!~"backup|house"}) == 1 or up{job=~".*node.*"})
+    (@lately(gjallarhorn_role_expected{role=~"backup|house"}) == 1 or up{job=~".*gjallarhorn-exporter-backup"})
+    unless on (instance) (@lately(gjallarhorn_role_expected{role!~"backup|house"}) == 1 or up{job=~".*node.*"})
+  # The series %1 with the label `host`: their instance without its port.
+  with_host: label_replace(%1, "host", "$1", "instance", "(.+?)(:[0-9]+)?")
   others_down: 3 * group by (instance, what) (label_join(%1 == 0, "what", "", "job"))
 
   # The series %1 without those of nodes that are a cluster of their own.
   joined: '%1 unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}'
+  best: max by (cluster) (@joined(@scraped(%1)))
 
   # Those of the series %1 that are about a cluster of Kubernetes. An etcd may have none.
   has_kubernetes: '@had(%1{@,backend="dqlite"}) or @had(%1{@}) and on (cluster) @had(quorum_kubernetes_info)'
@@ -82,8 +88,24 @@ terms:
 
   # Our Watchdog. That of kube-prometheus-stack has the severity `none`.
   watchdog: ALERTS{alertname="Watchdog",alertstate="firing",severity="info"}
-  # It has passed through the recording rules, so alerts can fire. That of earlier releases does not show this.
-  proven: gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"} and on () @watchdog
+  # Alerts can fire: it has passed through the recording rules, or is that of the plain rules, which need none.
+  proven: >-
+    (
+      gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}
+      or prometheus_rule_evaluation_failures_total{rule_group=~".*;gjallarhorn-plain-watching"}
+    )
+    and on () @watchdog
+  # What the alerts with the matchers %1 add to a verdict: 0.5 without data, 100 while they wait, 200 for a warning, 300 if critical.
+  # The severity of an alert that fires is the user's, and that of its state the shipped one.
+  alarms: >-
+    0.5 * gjallarhorn:alert:state{%1,alert_state="no_data",severity!="info"} ^ 0
+    or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (
+      300 * ALERTS{%1,alertstate="firing",severity="critical"}
+      or 200 * ALERTS{%1,alertstate="firing",severity!~"info|none"}
+      or 100 * ALERTS{%1,severity!~"info|none"} or 0 * ALERTS{%1,default_severity!=""}
+    )
+    or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity)
+    100 * gjallarhorn:alert:state{%1,alert_state="fault",severity!="info"} ^ 0
   firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}
   # To be matched with a selected series: the alerts %1 that ring, with the further matchers %2. What they name is not green.
   ringing: ALERTS{alertstate="firing",severity=~"critical|warning",alertname=~"%1"%2}
@@ -167,15 +189,6 @@ terms:
       or 1 + 0 * zfs_pool_removed_timestamp_seconds{%1} and zfs_pool_imported == 0
       or 4 + (zfs_pool_imported{%1} == 0) unless zfs_pool_removed_timestamp_seconds
     )
-  # ZFS calls a pool ONLINE whatever else is wrong with it.
-  pool_verdict: >-
-    max by (instance, pool) (
-      @pool_state(%1)
-      or 2.6 + 0 * (zfs_pool_data_errors{%1} > 0)
-      or 2.5 * zfs_pool_expected{%1} and on (instance, pool) @ringing(ZfsPoolFull)
-      or 0.9 * zfs_pool_expected{%1} and on (instance, pool) @ringing(.*; ,vdev!="")
-      or 0.8 * zfs_pool_expected{%1} and on (instance, pool) @ringing(.*)
-    )
   pool_space: >-
     3 * @pool_at_fault(ZfsPoolFull) or 2 * @pool_at_fault(ZfsPoolCapacity) or @pool_at_fault(ZfsPoolFillingUp)
     or @judged(group by (instance, pool) (zfs_pool_available_bytes{%1}))
@@ -194,6 +207,10 @@ terms:
     or label_replace(@least_free(offset 2d) - @least_free(offset 1d), "day", "1", "", "")
     or label_replace(@least_free(offset 3d) - @least_free(offset 2d), "day", "2", "", "")
     or label_replace(@least_free(offset 4d) - @least_free(offset 3d), "day", "3", "", "")
+  # In days, for a pool that has grown on each of them. 365 is a year or more.
+  full_in: >-
+    clamp_max(ceil(@least_free / quantile by (instance, pool) (1 / 3, @growth)), 365)
+    and @least_free < (@least_free(offset 1d) < (@least_free(offset 2d) < (@least_free(offset 3d) < @least_free(offset 4d))))
   largest: topk(10, max by (instance, dataset) (zfs_dataset_own_bytes{@} and on (job, instance) up == 1))
   # Per second, of the series %1 by the labels %2.
   disk_rate: sum by (%2) (rate(%1[10m]))
@@ -222,35 +239,15 @@ terms:
   almost_empty: >-
     backup_last_attempt_timestamp_seconds{%1} > backup_last_success_timestamp_seconds
     and ignoring (result) backup_last_result{result=~"ok|warning"} == 1
-  # In a column of states, 0.5 is "no data".
-  backup_state: >-
-    max by (instance, target, item) (
-      12 + (backup_last_success_timestamp_seconds{%1} == 0) and backup_lost_total > 0
-      or 11 + 0 * backup_last_success_timestamp_seconds{%1} and on (instance, target) (backup_damaged == 1 or backup_unreadable_snapshots > 0)
-      or 10 + 0 * @overdue(%1)
-      or 9 + 0 * backup_verify_failed_timestamp_seconds{%1}
-      or 8 + 0 * @almost_empty(%1)
-      or 7 * (backup_last_result{%1,result="failed"} == 1)
-      or 6 * (backup_part_state{%1,state=~"missing|empty"} == 1)
-      or 5 * (backup_last_result{%1,result="partial"} == 1)
-      or 4 + (backup_last_success_timestamp_seconds{%1} == 0)
-      or 3 + 0 * (backup_last_size_bytes{%1} < backup_usual_size_bytes / 2 or backup_last_files{%1} < backup_usual_files / 2)
-      or 2 * (backup_paused{%1} == 1)
-      or 1.75 + 0 * backup_not_known_timestamp_seconds{%1}
-      or 1.5 + 0 * backup_last_success_timestamp_seconds{%1} and on (target, item) @ringing(Backup.*; ,data="")
-      or 1.5 + 0 * backup_last_success_timestamp_seconds{%1}
-      and on (target) @ringing(Backup(Verify.*|NotReadBack|StoreUnavailable|StaleLock|SpaceLow))
-      or (
-        0 * backup_deadline_timestamp_seconds{%1} and (backup_read_back_timestamp_seconds > 0) > time() - 35 * 86400
-        or 0.25 + 0 * backup_deadline_timestamp_seconds{%1} or 1 + 0 * backup_last_success_timestamp_seconds{%1}
-      )
-      unless on (instance, target) (
-        label_join(@unread(backup), "target", "", "item") or backup_source_incomplete == 1
-      )
-    )
-    or on (instance, target) 0.5 * group by (instance, target) (
-      backup_target_info{%1} unless on (instance, target) backup_last_success_timestamp_seconds
-    )
+
+  # Power and internet, also from blackbox_exporter and two exporters for NUT.
+
+  ups: house_ups_status{status="%1"} or network_ups_tools_ups_status{flag="%1"} or nut_ups_status{status="%1"}
+  sites: >-
+    house_probe_success{layer=~"web|tcp"}
+    or label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+  probed: max by (layer) (@scraped((house_probe_success{layer=~"%1"} or probe_success{layer=~"%1"})))
+  layers: "@probed(gateway|internet|dns)"
 
   # Physical disks. One is known by `instance` and `serial`, whatever partitions it has.
 
@@ -273,55 +270,20 @@ terms:
     unless on (instance, role) (@running(zfs|smart) unless on (job, instance, role) gjallarhorn_source_up{source=~"pool_stats|timer"} == 0)
   # smartctl has failed, or has never read the disk.
   smart_unread: smart_disk_info{@host} unless on (instance, serial) (smart_disk_failing or smart_disk_state{state="unsupported"})
-  # The codes are those of "Every disk" in zfs.yaml. A fact comes from its metric, and what has a threshold from its alert.
-  zfs_says: >-
-    14 * (zfs_vdev_state{state=~"removed|cant_open|closed"} == 1) unless on (instance, pool, vdev) zfs_disk_repair_order{step="import"}
-    or 13 * (zfs_vdev_state{state="faulted"} == 1)
-    or 13 + 0 * (zfs_disk_earlier_errors{was="faulted"} or zfs_disk_repair_order{step=~"replace|reconnect|spared",state="online"})
-    or 10 * (zfs_vdev_state{state="offline"} == 1)
-    or 9 + 0 * zfs_disk_repair_order{step="import"}
-    or 8 + 0 * (zfs_disk_drops > 0)
-    or 7 + 0 * (zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors or zfs_vdev_state{state="degraded"} == 1)
-    or 4 * zfs_vdev_info and on (instance, pool, vdev) @seen(ZfsDiskSlow|ZfsDiskLagging)
-    or 3.5 * zfs_disk_info and on (instance, device) @ringing(DiskFailing|DiskBadSectors; ,device!="")
-    or 3 + 0 * zfs_disk_repair_order{step="wait",state="online"}
-    or 0.5 * zfs_vdev_info and on (instance) @disks_unseen
-    or 0.5 * zfs_vdev_info unless on (instance, pool, vdev) zfs_vdev_state{state="online"} == 1
-    or 0 * zfs_vdev_info
-  smart_says: >-
-    14 + 0 * smart_disk_gone_timestamp_seconds and on (instance, serial) @seen(SmartDiskGone)
-    or 12 * (smart_disk_failing == 1)
-    or 11 + 0 * (smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0)
-    or 8 * smart_disk_info and on (instance, serial) @seen(SmartCableErrors)
-    or 6 * smart_disk_info and on (instance, serial) @seen(SmartDiskWorn)
-    or 5 * smart_disk_info and on (instance, serial) @seen(SmartDiskHot)
-    or 3.5 * smart_disk_info and on (serial) @ringing(DiskFailing|DiskBadSectors)
-    or 2 * smart_disk_info and on (instance, serial) @seen(SmartErrorsOld)
-    or 0.5 * (@smart_unread or smart_disk_info and on (instance, serial) @seen(SmartReadingOld))
-    or 0.5 * smart_disk_info and on (instance) gjallarhorn_source_up{source="pool_stats"} == 0
-    or 0 * smart_disk_failing
-    or 0.25 * smart_disk_state{state="unsupported"}
-  # The worst of both. Nothing is green unless the rules work, and SMART has read the disk.
-  disk_verdict: >-
-    clamp_min(
-      max by (instance, serial) (
-        @of_disks(@zfs_says) or @smart_says and on (job, instance) up{@host} == 1
-        or 0.25 * group by (instance, serial) (@disks) unless on (instance, serial) smart_disk_failing
-      ),
-      scalar(0 * group(@proven) or vector(0.5))
-    )
+  smart_stopped: gjallarhorn_source_up{role="smart",source="timer"} == 0 and on (job, instance, role) gjallarhorn_role_expected == 1
+  smart_seen: smart_disk_info and on (instance, serial) @seen(%1)
+  bad_sectors: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
+  disk_errors: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
+  # During a resilver, the working disks in a vdev of the type %1.
+  filled: >-
+    zfs_vdev_state{vdev=~"(.*/)?%1-[0-9]+/[^/]+",state="online"} == 1 and on (instance, pool) zfs_scan_active{function="resilver"} == 1
   # Pending and uncorrectable sectors are mostly the same ones, so the largest count is shown, as in the alerts.
   sectors: max by (instance, serial) (smart_disk_errors{@host,kind=~"reallocated|pending|uncorrectable|media"})
   had_sectors: max_over_time(smart_disk_errors{@host,kind=~"reallocated|pending|uncorrectable|media"}[$__range] @ end()) > 0
   # The series %1 with the `name` that messages give to their disks.
   with_names: >-
     %1 * on (instance, serial) group_left (name) topk by (instance, serial) (1, zfs_disk_info or on (instance, serial) smart_disk_info)
-  # For each host, the disks that ZFS has lost or that an alert names.
-  faulty_disks: >-
-    count by (instance) (group by (instance, disk) (label_replace(
-      label_join(zfs_vdev_damaged{@host} == 1 or @ringing(Smart.*|Disk.*|Zfs(Device|Disk|Spare).*; ,@host), "disk", "", "serial", "device"),
-      "disk", "$1", "vdev", "(.+)"
-    )))
+  faulty_disks: count by (instance) (@at_least_warning(disk))
 
 exporters:
   kind: table

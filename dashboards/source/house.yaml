@@ -13,7 +13,7 @@ rows:
         size: [5, 5]
         about: >-
           The most severe alert that fires. Gjallarhorn's alert Watchdog fires all the time; without it, alerts do not work. "All is well"
-          also needs the rules of 0.3.0 or later, and data from every target of Prometheus.
+          also needs data from every target of Prometheus.
         words:
           0: All is well green
           1: A fault, no alert yet yellow
@@ -48,34 +48,13 @@ rows:
       - kind: table
         title: Hosts
         about: >-
-          Whether its exporters respond, and what the alerts about hosts see. A grey "responds" means that the rules or the role host do not
-          say whether it is healthy. "has an alert" is any other alert that names it.
+          Whether its exporters respond, and what the alerts about hosts see. "has an alert" is any other alert that names it.
           The CPU is the mean of ten minutes, and needs that role. ZFS' cache counts as free memory.
         size: [18, 9]
         by: [instance]
         rows: "@responds unless on (instance) @no_host"
         ask:
-          - expr: >-
-              (
-                11 + (max by (instance) (@responds) == 0)
-                or 10 * @at_fault(HostDiskFull)
-                or 9 * @at_fault(HostDiskMissing) and on (instance) host_filesystem_broken
-                or 8 * @at_fault(HostDiskMissing)
-                or 7 * @at_fault(HostDiskReadOnly)
-                or 6 * @at_fault(HostDiskFilling|HostInodesLow)
-                or 5 * @at_fault(HostMemoryLow|HostOutOfMemory)
-                or 4 * @at_fault(PiUnderVoltage)
-                or 3 * @at_fault(HostTooHot|PiTooHot)
-                or 2 + (min by (instance) (@responds) == 0)
-                or 1.5 * group by (instance) (
-                  @scrapes and on (instance) @ringing(.*; ,pool="",target="",data="",ups="")
-                  or @scrapes and on (instance) @ringing(Router.*)
-                  or label_replace(@scrapes, "node", "$1", "instance", "([^.:]+).*") and on (node) @ringing(.*; ,node!="")
-                )
-                or 0 * group by (instance) (@scrapes) and on () @proven unless on (instance) @unread(host|smart)
-                or group by (instance) (@scrapes)
-              )
-              unless on (instance) @no_host
+          - {verdict: host, expr: "@verdict(host) unless on (instance) @no_host"}
           - {expr: "topk by (instance) (1, @disk_used)"}
           - {expr: "1 - min by (instance) (@memory_free)"}
           - expr: "@cpu(user|system; 10m) and on (instance) @scraped(host_cpus)"
@@ -87,12 +66,7 @@ rows:
             has: "@had(host_cpu_temperature_celsius) or @had(rpi_temperature_celsius) or (@had(node_hwmon_temp_crit_celsius) > 40) < 130"
           - {expr: "min by (instance) (@scraped(host_boot_age_seconds) or on (instance) time() - @scraped(node_boot_time_seconds))"}
         columns:
-          - of: A
-            as: State
-            words:
-              {0: up green, 1: responds grey, "1.5": has an alert orange, 2: partly up orange, 3: too hot orange, 4: weak power supply orange,
-               5: RAM low orange, 6: disk low orange, 7: read-only orange, 8: not mounted orange, 9: I/O errors orange, 10: disk full red,
-               11: no answer red}
+          - {of: A, as: State}
           - {of: instance, as: Host}
           - {of: D, as: CPU, bar: true}
           - {of: C, as: RAM used, bar: true}
@@ -103,27 +77,19 @@ rows:
       - kind: stat
         title: Cluster and services
         about: >-
-          Only what this house has. A disk has a fault if ZFS has lost it, if an alert names it, if SMART says that it fails, or if ext4
+          Only what this house has. A disk has a fault if its verdict on the dashboard of ZFS says so, or if ext4
           found errors on it within a day. Nodes and apps are as Kubernetes sees them, "Not applied from Git" as Flux or Argo CD does. The
           gateway, the internet and DNS work if one of their targets answers. "Login only" says nothing about the app behind it.
           The time on battery is the estimate of the UPS.
         size: [6, 9]
         steps: [green, red 1]
         ask:
-          - expr: >-
-              0.25 * group by (cluster) (quorum_failures_tolerable > 0) and on (cluster) @ringing(.*)
-              or max by (cluster) (quorum_failures_tolerable)
-            legend: "Cluster {{cluster}}"
-            each: [cluster, quorum_voters, quorum]
-            unit: "prefix:can lose "
-            steps: [red, green 1]
-            words: {0: can lose no node red, "0.25": has an alert orange, 1: can lose 1 node green}
+          - {verdict: cluster, expr: "@verdict(cluster)", legend: "Cluster {{cluster}}"}
           - expr: >-
               sum(max by (instance) (
-                label_replace(sum by (instance) (zfs_pool_damaged_leaves), "from", "zfs", "", "")
-                or label_replace(@faulty_disks, "from", "alerts", "", "")
+                label_replace(@faulty_disks, "from", "verdict", "", "")
+                or 0 * (zfs_pool_damaged_leaves or smart_disk_failing)
                 or label_replace(sum by (instance) (smartctl_device_smart_status == bool 0), "from", "smart", "", "")
-                or label_replace(sum by (instance) (smart_disk_failing), "from", "timer", "", "")
                 or sum by (instance) (
                   time() - house_filesystem_last_error_timestamp_seconds < bool 86400 or 0 * house_filesystem_errors
                 )
@@ -168,21 +134,15 @@ rows:
             steps: [green, orange 1]
             gaps: "@silent(flux_resource_info) or @silent(gotk_resource_info) or @silent(argocd_app_info)"
             has: "@had(flux_resource_info) or @had(gotk_resource_info) or @had(argocd_app_info)"
-          - expr: >-
-              count(house_probe_success{layer="web"} == 0) or count(@ringing(WebsiteDown))
-              or 0 * count(house_probe_success{layer="web"} or house_website_login_only)
-            legend: Websites down
-            gaps: "@gaps(house; websites) or house_website_login_only"
-            has: '@had(house_probe_success{layer="web"}) or @had(house_website_login_only)'
+          - expr: count(@at_least_warning(website)) or 0 * count(@sites)
+            legend: Sites with a fault
+            steps: [green, orange 1]
+            gaps: "@gaps(house; websites) or house_website_login_only or absent(@proven)"
+            has: '@had(house_probe_success{layer=~"web|tcp"}) or @had(house_website_login_only)'
           - expr: group by (target) (house_website_login_only)
             legend: "{{target}}"
             each: [target, house_website_login_only, house]
             words: {1: login only grey}
-          - expr: >-
-              count(house_probe_success{layer="tcp"} == 0) or count(@ringing(PortDown)) or 0 * count(house_probe_success{layer="tcp"})
-            legend: Ports down
-            gaps: "@gaps(house; websites)"
-            has: '@had(house_probe_success{layer="tcp"})'
           - expr: >-
               clamp_min(floor((
                 min(@scraped(certmanager_certificate_expiration_timestamp_seconds > 0) or @scraped(house_certificate_expiry_timestamp_seconds))
@@ -193,21 +153,8 @@ rows:
             steps: [blue]
             words: {0: no day blue, 1: 1 day blue}
             has: "@had(certmanager_certificate_expiration_timestamp_seconds) or @had(house_certificate_expiry_timestamp_seconds)"
-          - expr: max by (layer) (house_probe_success{layer=~"gateway|internet|dns"})
-            legend: "{{layer}}"
-            each: [layer, 'house_probe_success{layer=~"gateway|internet|dns"}', house]
-            words: {0: down red, 1: works green}
-          - expr: >-
-              max by (ups) (
-                house_ups_status{status="OB"} or 0.75 * house_ups_status{status="OFF"}
-                or 0.7 * house_ups_status{status="OVER"} or 0.6 * house_ups_status{status="BYPASS"}
-                or 0.25 * (house_ups_up == 1) and on (ups) @ringing(.*)
-              )
-            legend: "UPS {{ups}}"
-            each: [ups, house_ups_up, house]
-            words:
-              {0: mains green, "0.25": has an alert orange, "0.6": bypass orange, "0.7": overloaded orange,
-               "0.75": switched off orange, 1: battery red}
+          - {verdict: network, expr: "@verdict(network)", legend: "{{layer}}"}
+          - {verdict: ups, expr: "@verdict(ups)", legend: "UPS {{ups}}"}
           - expr: min by (ups) (house_ups_battery_runtime_seconds)
             legend: "Battery {{ups}}"
             each: [ups, house_ups_battery_runtime_seconds, house]
@@ -221,17 +168,12 @@ rows:
         by: [instance, pool]
         known: zfs_pool_expected
         ask:
-          - {expr: "@pool_verdict(@host)"}
+          - {verdict: pool, expr: "@verdict(pool)"}
           - {expr: "@can_lose(@host)"}
           - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes)"}
           - {expr: "@pool_space(@host)"}
         columns:
-          - of: A
-            as: State
-            words:
-              {0: ONLINE green, "0.8": has an alert orange, "0.9": disk fault orange, 1: exported orange, 2: DEGRADED orange, "2.5": full red,
-               "2.6": DAMAGED red, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: UNAVAIL red, 7: FAULTED red, 8: OFFLINE red,
-               9: REMOVED red, 10: UNKNOWN red}
+          - {of: A, as: State}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
           - {of: C, as: Used, bar: true}
@@ -249,18 +191,12 @@ rows:
         by: [instance, target, item]
         known: backup_last_success_timestamp_seconds
         ask:
-          - {expr: "@backup_state(@host)"}
+          - {verdict: backup, expr: "@verdict(backup)"}
           - {expr: "min by (instance, target, item) (@age(backup_last_success_timestamp_seconds))"}
           - {expr: "min by (instance, target, item) (backup_deadline_timestamp_seconds - time())", has: "@scheduled(@host)"}
           - {expr: "@age_used(@host)", has: "@scheduled(@host) and @succeeded(@host)"}
         columns:
-          - of: A
-            as: State
-            words:
-              {0: read back green, "0.25": made green, 1: by hand blue, "1.5": has an alert orange, "1.75": not known orange,
-               2: paused blue, 3: shrunk orange, 4: none yet orange,
-               5: incomplete orange, 6: lacks part orange, 7: FAILED red, 8: EMPTY red, 9: test failed red, 10: OVERDUE red, 11: DAMAGED red,
-               12: LOST red}
+          - {of: A, as: State}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
           - {of: B, as: Age, unit: dtdurations, words: {"-1": never text}}

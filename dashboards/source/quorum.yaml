@@ -11,20 +11,9 @@ rows:
       - kind: stat
         title: The cluster
         about: Whether one more voter may fail now. If one exporter sees a quorum, there is one. Nodes that have not joined are left out.
-        words:
-          0: No quorum red
-          1: No leader red
-          2: One more failure stops it red
-          "2.5": Can lose a node, but has an alert orange
-          3: Can lose a node green
-        by: [cluster]
-        known: "quorum_voters{@}"
         ask:
-          - expr: >-
-              0 * group by (cluster) (max by (cluster) (@joined(quorum_margin{@})) < 0)
-              or 1 + (max by (cluster) (@joined(quorum_leader_confirmed{@})) == 0)
-              or 2.5 * group by (cluster) (@joined(quorum_ha{@}) == 1) and on (cluster) @ringing(.*)
-              or 2 + max by (cluster) (@joined(quorum_ha{@}))
+          - verdict: cluster
+            expr: "@verdict(cluster) and on (cluster) @had(quorum_voters{@})"
             legend: "{{cluster}}"
       - kind: table
         title: Members

@@ -21,7 +21,7 @@ rows:
             legend: Pools out of service
             gaps: &no_state "@pool_gaps(@; zfs_pool_state)"
           - {expr: "sum(@pool_state(@) == bool 2)", legend: Pools DEGRADED, steps: [green, orange 1], gaps: *no_state}
-          - expr: sum(@faulty_disks) or @judged(count(zfs_pool_damaged_leaves{@}))
+          - expr: sum(@faulty_disks and on (instance) up{@host}) or @judged(count(zfs_pool_damaged_leaves{@}))
             legend: Disks with a fault
             steps: [green, orange 1]
             gaps: "@pool_gaps(@; zfs_pool_damaged_leaves) or @disks_unseen or @smart_unread"
@@ -36,16 +36,10 @@ rows:
         by: [instance, pool]
         known: "zfs_pool_expected{@}"
         ask:
-          - {expr: "@pool_verdict(@)"}
+          - {verdict: pool, expr: "@verdict(pool) and on (instance, pool) @had(zfs_pool_expected{@})"}
           - {expr: "@can_lose(@)"}
           - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@})"}
-          - expr: >-
-              (
-                clamp_max(ceil(@least_free / quantile by (instance, pool) (1 / 3, @growth)), 365)
-                and @least_free < (@least_free(offset 1d) < (@least_free(offset 2d) < (@least_free(offset 3d) < @least_free(offset 4d))))
-                or 366 + 0 * @least_free(offset 4d)
-              )
-              and on (instance, pool) zfs_pool_available_bytes{@}
+          - expr: (@full_in or 366 + 0 * @least_free(offset 4d)) and on (instance, pool) zfs_pool_available_bytes{@}
             has: "zfs_pool_available_bytes{@} offset 4d"
           - expr: floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)
             has: >-
@@ -58,12 +52,7 @@ rows:
               or group by (instance, pool) (zfs_pool_redundancy_designed{@} unless zfs_pool_last_scrub_completed_timestamp_seconds)
           - {expr: "max by (instance, pool) (zfs_pool_usable_bytes{@})"}
         columns:
-          - of: A
-            as: State
-            words:
-              {0: ONLINE green, "0.8": has an alert orange, "0.9": disk fault orange, 1: exported orange, 2: DEGRADED orange, "2.5": full red,
-               "2.6": DAMAGED red, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: UNAVAIL red, 7: FAULTED red, 8: OFFLINE red,
-               9: REMOVED red, 10: UNKNOWN red}
+          - {of: A, as: State}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
           - of: B
@@ -87,7 +76,7 @@ rows:
         by: [instance, serial]
         rows: "@scraped(smart_disk_info{@host}) or @disks_unseen"
         ask:
-          - expr: "@disk_verdict or 0.5 * group by (instance) (@disks_unseen)"
+          - {verdict: disk, expr: "@verdict(disk) and on (instance) up{@host} or 0.5 * group by (instance) (@disks_unseen)"}
           - expr: >-
               topk by (instance, serial) (1, max by (instance, serial, bay, place, model) (
                 label_join(label_replace(label_replace(
@@ -111,12 +100,7 @@ rows:
             has: "smart_disk_info and on (instance, serial) zfs_disk_info"
           - {expr: "max by (instance, serial) (@of_disks(@latency(@host)))", has: "@disks_unseen"}
         columns:
-          - of: A
-            as: Verdict
-            words:
-              {0: ok green, "0.25": no SMART grey, 2: old errors blue, 3: resilvering blue, "3.5": has an alert orange, 4: slow orange,
-               5: hot orange, 6: worn orange, 7: errors orange, 8: check cable orange, 9: renamed orange, 10: offline orange,
-               11: bad sectors orange, 12: failing red, 13: faulted red, 14: gone red}
+          - {of: A, as: Verdict}
           - {of: bay, as: Bay}
           - {of: serial, as: Serial, fits: 18}
           - {of: instance, as: Host}

@@ -126,7 +126,28 @@ fn prometheus(further: &[(&str, &str, u64, u64)]) -> Result<Prometheus> {
     );
     let healthy = [
         ("up", r#"instance="odin""#, 1, 0),
+        ("up", r#"instance="odin""#, 1, 7 * DAY + HOUR),
+        (
+            "ALERTS",
+            r#"alertname="Watchdog",alertstate="firing",severity="info""#,
+            1,
+            0,
+        ),
+        (
+            "gjallarhorn:alert:state",
+            r#"alertname="Watchdog",alert_state="fault",severity="info""#,
+            1,
+            0,
+        ),
+        ("zfs_pool_expected", tank, 1, 7 * DAY + HOUR),
         ("zfs_pool_expected", tank, 1, 0),
+        (
+            "zfs_pool_state",
+            r#"instance="odin",pool="tank",state="online""#,
+            1,
+            0,
+        ),
+        ("zfs_pool_redundancy_remaining", tank, 1, 0),
         ("zfs_pool_usable_bytes", tank, 100, 7 * DAY),
         ("zfs_pool_usable_bytes", tank, 100, 0),
         ("zfs_pool_available_bytes", tank, 40, 7 * DAY),
@@ -174,8 +195,10 @@ fn prometheus(further: &[(&str, &str, u64, u64)]) -> Result<Prometheus> {
             3 * DAY,
         ),
     ];
+    let mut samples = [&healthy[..], further].concat();
+    samples.sort_by_key(|(.., age)| std::cmp::Reverse(*age));
     let mut text = String::new();
-    for (metric, labels, value, age) in healthy.iter().chain(further) {
+    for (metric, labels, value, age) in samples {
         writeln!(
             text,
             "{metric}{{job=\"gjallarhorn-exporter\",{labels}}} {value} {}",
@@ -228,7 +251,7 @@ fn a_bad_week() -> Result<()> {
             "zfs_pool_expected",
             r#"instance="thor",pool="usb""#,
             1,
-            2 * DAY,
+            HOUR,
         ),
         (
             "zfs_pool_last_scrub_errors",
@@ -254,15 +277,43 @@ fn a_bad_week() -> Result<()> {
         ("ALERTS", silenced, 1, 0),
     ])?;
     let parts = [
-        "🔴 Weekly report: data is missing, 2 open, 1 rang, a backup is missing",
+        "🔴 Weekly report: data is missing, 2 open, 1 rang, 3 to look at",
         "Open\n🔴 odin: pool tank DEGRADED",
         "Muted or unknown\nthor: no data\nPiHot fires",
         "What rang\nodin: pool tank DEGRADED",
         "Pools\nusb on thor: no data",
         "scrub found ERRORS 12 days ago",
         "Backups\netcd on odin: none yet\npg-dump on odin: OVERDUE, made 3 days ago, never read back",
+        "Without an alert\nthor: no answer",
     ];
     assert_has(&report(prometheus.port, &[webhook()])?, &parts);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs Prometheus"]
+fn it_says_when_a_pool_is_full_and_what_came_or_went() -> Result<()> {
+    let tank = r#"instance="odin",pool="tank""#;
+    let (gone, new) = (
+        r#"instance="odin",target="mail""#,
+        r#"instance="odin",target="photos""#,
+    );
+    let mut samples = vec![("backup_target_info", new, 1, 0)];
+    // The query looks once in each hour.
+    samples.extend((0..15).map(|step| ("backup_target_info", gone, 1, 2 * DAY + 240 * step)));
+    samples.extend((1..5).map(|day| {
+        (
+            "zfs_pool_available_bytes",
+            tank,
+            38 + 2 * day,
+            day * DAY + HOUR,
+        )
+    }));
+    let parts = [
+        "tank on odin: 62% full (60% a week ago), full in 19 days, scrubbed",
+        "Changes\nremoved: backup mail on odin\nadded: backup photos on odin\n\n",
+    ];
+    assert_has(&report(prometheus(&samples)?.port, &[])?, &parts);
     Ok(())
 }
 
@@ -272,7 +323,7 @@ fn a_backup_that_has_never_run_is_not_green() -> Result<()> {
     let labels = r#"instance="odin",target="offsite""#;
     let prometheus = prometheus(&[("backup_last_success_timestamp_seconds", labels, 0, 0)])?;
     let parts = [
-        "❔ Weekly report: nothing open, nothing rang, a backup is missing",
+        "❔ Weekly report: nothing open, nothing rang, 1 to look at",
         "offsite on odin: none yet",
     ];
     assert_has(&report(prometheus.port, &[])?, &parts);

@@ -23,7 +23,7 @@ pub fn render(dashboard: &Dashboard, common: &Common) -> Result<Value> {
         "links": [{"asDropdown": true, "icon": "external link", "includeVars": true, "keepTime": true,
             "tags": ["gjallarhorn"], "targetBlank": false, "title": "Gjallarhorn", "type": "dashboards", "url": ""}],
         "panels": panels(dashboard, common)?,
-        "refresh": "30s",
+        "refresh": "5m",
         "schemaVersion": 39,
         "tags": ["gjallarhorn"],
         "templating": {"list": variables(dashboard, common)?},

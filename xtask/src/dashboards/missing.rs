@@ -38,6 +38,15 @@ fn gaps(ask: &Ask, role: &str) -> String {
 fn tiles(panel: &Panel, ask: &Ask, role: &str) -> String {
     let each =
         |panel: &Panel, role: &str| with_known(panel, &current(panel, &ask.expr), role, "NaN");
+    // The dashboards about all roles are for every house.
+    let unused = if role == ".*" {
+        String::new()
+    } else {
+        format!(" or on () @unused({role})")
+    };
+    if ask.verdict.is_some() {
+        return ask.expr.clone() + &unused;
+    }
     if let Some((label, known, role)) = &ask.each {
         let things = Panel {
             by: vec![label.clone()],
@@ -49,12 +58,6 @@ fn tiles(panel: &Panel, ask: &Ask, role: &str) -> String {
     if panel.kind == Kind::Matrix {
         return each(panel, role);
     }
-    // The dashboards about all roles are for every house.
-    let unused = if role == ".*" {
-        String::new()
-    } else {
-        format!(" or on () @unused({role})")
-    };
     if ask.legend.contains("{{") {
         return each(panel, role) + &unused;
     }
@@ -144,6 +147,7 @@ fn table(panel: &Panel, role: &str) -> Result<Vec<String>> {
     let code = states(panel).map_or("NaN", |_| UNKNOWN);
     let rows = match &panel.list {
         Some(label) => list(first, label, role),
+        None if first.verdict.is_some() => first.expr.clone(),
         None => with_known(panel, &current(panel, &first.expr), role, code),
     };
     let green = verdict(panel).and_then(|column| Green::of(&column.steps, &column.words));

@@ -8,6 +8,8 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result};
 use serde::Deserialize;
 
+use super::verdicts::Verdicts;
+
 /// Columns of a page.
 pub(super) const PAGE: u8 = 24;
 
@@ -146,6 +148,9 @@ fn none() -> String {
 pub struct Ask {
     /// PromQL with `@`.
     pub expr: String,
+    /// The kind whose verdict `expr` gives. Its words are those of the tile, or of the table's first
+    /// column, and it says itself what has no data.
+    pub(super) verdict: Option<String>,
     /// The legend of a series, with labels in `{{}}`.
     #[serde(default)]
     pub legend: String,
@@ -242,6 +247,23 @@ impl Dashboard {
                 .collect();
         }
         self
+    }
+
+    /// Fills in the words of each query with [`Ask::verdict`].
+    pub(super) fn with_verdicts(mut self, verdicts: &Verdicts) -> Result<Self> {
+        for panel in self.rows.iter_mut().flat_map(|row| &mut row.panels) {
+            for ask in &mut panel.ask {
+                let Some(kind) = &ask.verdict else {
+                    continue;
+                };
+                let words = match panel.columns.first_mut() {
+                    Some(column) => &mut column.words,
+                    None => &mut ask.words,
+                };
+                *words = verdicts.words(kind)?;
+            }
+        }
+        Ok(self)
     }
 }
 

@@ -38,6 +38,12 @@ impl Common {
         yaml_serde::from_str(text).context("read what all dashboards share")
     }
 
+    /// Adds terms.
+    pub(super) fn with(mut self, terms: impl IntoIterator<Item = (String, String)>) -> Self {
+        self.terms.extend(terms);
+        self
+    }
+
     /// The panel that says which exporters of this dashboard are down.
     pub(super) fn exporters(&self, dashboard: &Dashboard) -> Panel {
         let others = dashboard

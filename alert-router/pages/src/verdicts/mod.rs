@@ -1,15 +1,26 @@
 //! The verdict on each pool, disk, backup, host, cluster, UPS and website. [`house`] has them all.
+//!
+//! No Rust code judges. `dashboards/source/verdicts.yml` does, for the router and for Grafana, and
+//! [`judged`] has its queries.
 
-#![allow(dead_code, reason = "`status` does not use it yet")]
+pub(crate) mod judged;
 
-use serde::Serialize;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
+use gjallarhorn_daemon::api::prometheus::Series;
+use serde::{Deserialize, Serialize};
+
+use crate::wall::figures::Figure;
 use crate::wall::prometheus::Prometheus;
+use crate::wall::tiles::{self, Alert, Details, JUDGED, State, Tile};
+use crate::wall::{named, supply};
+use judged::Judged;
 
 /// How a thing is. The worst is the greatest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// Fresh data from a target that is up shows nothing wrong, and alerts can fire.
     Healthy,
     /// Data is missing.
@@ -21,7 +32,7 @@ pub enum Verdict {
 }
 
 /// What is judged.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Kind {
     Pool,
@@ -82,42 +93,103 @@ pub(crate) struct House {
 
 /// The house, from the answer that the wall shows too. Without a Prometheus it is empty.
 pub(crate) async fn house(prometheus: Option<&Prometheus>) -> House {
-    use crate::wall::tiles::{Kind as Tile, State};
-
     let Some(prometheus) = prometheus else {
         return House::default();
     };
-    let numbers = prometheus.numbers().await;
-    let mut subjects = Vec::new();
-    for tile in &numbers.tiles {
-        let kind = match tile.kind {
-            Tile::Pool => Kind::Pool,
-            Tile::Cluster => Kind::Cluster,
-            Tile::Backup => Kind::Backup,
-            Tile::Host => Kind::Host,
-            Tile::Coverage => Kind::Coverage,
-            Tile::Alert => continue,
+    let (numbers, details) = prometheus.everything().await;
+    House::of(&numbers.tiles, &details, numbers.problem)
+}
+
+impl House {
+    pub(crate) fn of(tiles: &[Tile], details: &Details, problem: Option<String>) -> House {
+        let mut subjects = Vec::from_iter(tiles.iter().filter_map(|tile| of_tile(tile, details)));
+        let seen = || {
+            details
+                .alerts
+                .iter()
+                .filter(|one| one.state > State::Unknown)
         };
-        let (verdict, reason) = match tile.state {
-            State::Ok => (Verdict::Healthy, "ok"),
-            State::Unknown => (Verdict::Unknown, "no data"),
-            State::Warning => (Verdict::Warning, "has an alert"),
-            State::Critical => (Verdict::Critical, "has an alert"),
-        };
-        subjects.push(Subject {
+        for disk in &details.disks.0 {
+            let alerts = seen().filter(|one| disk.is_named_by(&one.labels));
+            let place = (disk.name.as_str(), Some(disk.host.as_str()));
+            subjects.push(Subject::new(Kind::Disk, place, disk.verdict, alerts));
+        }
+        for (kind, name, judged) in &details.supply.subjects {
+            let has_fault = judged.verdict > Verdict::Unknown;
+            let alerts =
+                seen().filter(|one| has_fault && supply::is_about(&one.labels, *kind, name));
+            subjects.push(Subject::new(*kind, (name, None), *judged, alerts));
+        }
+        subjects.sort_by_cached_key(|one| {
+            (
+                Reverse(one.verdict),
+                one.kind,
+                one.name.clone(),
+                one.host.clone(),
+            )
+        });
+
+        let mut uncopied = Vec::new();
+        for tile in tiles
+            .iter()
+            .filter(|tile| tile.kind == tiles::Kind::Coverage)
+        {
+            let data = details.figures.series(tile, Figure::Uncovered).iter();
+            uncopied.extend(data.map(|one| Uncopied::new(one, &tile.host)));
+        }
+        uncopied.sort_by_cached_key(|one| {
+            (
+                Reverse(one.bytes.map(|bytes| bytes as u64)),
+                one.name.clone(),
+            )
+        });
+
+        House {
+            subjects,
+            uncopied,
+            problem,
+        }
+    }
+}
+
+fn of_tile(tile: &Tile, details: &Details) -> Option<Subject> {
+    let (_, kind) = JUDGED.into_iter().find(|(kind, _)| *kind == tile.kind)?;
+    let place = (tile.name.as_str(), tile.machine());
+    Some(Subject {
+        used: details.figures.number(tile, Figure::Used),
+        full_in_days: details.figures.full_in(tile),
+        ..Subject::new(kind, place, tile.judged, tile.alerts.iter())
+    })
+}
+
+impl Subject {
+    fn new<'a>(
+        kind: Kind,
+        (name, host): (&str, Option<&str>),
+        judged: Judged,
+        alerts: impl Iterator<Item = &'a Alert>,
+    ) -> Subject {
+        let names = alerts.filter_map(|alert| alert.labels.get("alertname").cloned());
+        Subject {
             kind,
-            name: tile.name.clone(),
-            host: tile.machine().map(str::to_owned),
-            verdict,
-            reason: reason.to_owned(),
-            alerts: Vec::new(),
+            name: name.to_owned(),
+            host: host.map(str::to_owned),
+            verdict: judged.verdict,
+            reason: judged.word.to_owned(),
+            alerts: Vec::from_iter(BTreeSet::from_iter(names)),
             used: None,
             full_in_days: None,
-        });
+        }
     }
-    House {
-        subjects,
-        uncopied: Vec::new(),
-        problem: numbers.problem,
+}
+
+impl Uncopied {
+    fn new(series: &Series, host: &str) -> Uncopied {
+        Uncopied {
+            name: series.label("data").to_owned(),
+            host: host.to_owned(),
+            state: series.label("state").to_owned(),
+            bytes: named::value(series).filter(|bytes| *bytes >= 0.0),
+        }
     }
 }

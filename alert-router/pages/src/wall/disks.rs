@@ -1,4 +1,4 @@
-//! The physical disks, from what ZFS, SMART and the alerts say about them.
+//! The physical disks: their names, places, numbers and verdicts.
 
 use std::collections::BTreeMap;
 
@@ -6,15 +6,13 @@ use gjallarhorn_daemon::api::prometheus::Series;
 use gjallarhorn_daemon::names::without_port;
 use gjallarhorn_engine::Labels;
 
-use super::tile::{Alert, Kind, State, Tile, label};
-use super::verdict::{FAULTS, NO_DATA, NO_SMART, OK, Verdict};
-use super::{named, words};
+use super::named::{self, Named};
+use super::tile::{Kind, Tile, label};
+use super::words;
+use crate::verdicts::{self, judged::Judged};
 
-/// The series that show health, and the numbers of a disk.
-const NUMBERS: [(&str, &str); 7] = [
-    ("smart", "smart_disk_info"),
-    ("online", "zfs_vdev_state{state=\"online\"} == 1"),
-    ("passed", "smart_disk_failing == 0"),
+/// The numbers of a disk.
+const NUMBERS: [(&str, &str); 4] = [
     // Not the sum: pending and uncorrectable sectors are mostly the same ones.
     (
         "sectors",
@@ -34,56 +32,82 @@ fn places(classes: &str) -> String {
     )
 }
 
-pub(super) fn query() -> String {
+/// The queries with their names.
+pub(super) fn queries() -> impl Iterator<Item = (String, String)> {
     let (in_use, spare) = (places("!=\"spare\""), places("=\"spare\""));
-    let verdicts = FAULTS.iter().chain([&NO_SMART, &NO_DATA]);
-    let verdicts = verdicts.filter_map(|verdict| Some((verdict.word, verdict.query?)));
-    let places = [("in use", in_use.as_str()), ("spare", spare.as_str())];
-    named::query(places.into_iter().chain(NUMBERS).chain(verdicts))
+    let smart = "smart_disk_info or on (instance, serial) smart_disk_gone_timestamp_seconds";
+    let lists = [
+        ("in use", in_use),
+        ("spare", spare),
+        ("smart", smart.into()),
+    ];
+    let numbers = NUMBERS.map(|(name, query)| (name, query.to_owned()));
+    let all = lists.into_iter().chain(numbers);
+    all.map(|(name, query)| (name.to_owned(), query))
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Disk {
-    host: String,
+pub(crate) struct Disk {
+    pub(crate) host: String,
     serial: String,
     /// What the messages call it: `bay 5, serial …F6RW`.
-    pub(super) name: String,
+    pub(crate) name: String,
     pub(super) bay: String,
     pub(super) model: String,
     /// The pool and vdev of each of its partitions.
     places: Vec<(String, String)>,
     pub(super) is_spare: bool,
-    pub(super) verdict: Verdict,
-    /// The series about it, by their names in [`query`].
-    numbers: BTreeMap<String, f64>,
+    pub(crate) verdict: Judged,
+    /// By their names in [`NUMBERS`].
+    numbers: BTreeMap<&'static str, f64>,
 }
 
 /// In the order of their bays.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Disks(Vec<Disk>);
+pub(crate) struct Disks(pub(crate) Vec<Disk>);
 
 impl Disks {
-    /// From the response to [`query`]. No disk is healthy while no alert can fire.
-    pub(super) fn of(response: &[Series], alerts: &[Alert], has_rules: bool) -> Disks {
+    /// The disks that have a verdict. Those of a host that does not answer have none.
+    pub(super) fn of(answer: &Named) -> Disks {
+        let mut verdicts = BTreeMap::new();
+        for (series, judged) in verdicts::Kind::Disk.all(answer) {
+            let worst = verdicts.entry(key(series)).or_insert(judged);
+            *worst = judged.max(*worst);
+        }
+
         let mut disks = BTreeMap::new();
         for name in ["in use", "spare", "smart"] {
-            for series in named::all(response, name) {
-                let new = Disk::new(series, response);
-                let key = (new.host.clone(), new.identity(series));
-                let disk = disks.entry(key).or_insert(new);
-                disk.add(series);
+            for series in answer.all(name) {
+                let serial = serial(series, answer.all("smart"));
+                // As in the verdict, a disk without a serial number is known by its name.
+                let identity = if serial.is_empty() {
+                    series.label("name")
+                } else {
+                    serial
+                };
+                let key = (key(series).0, identity);
+                if let Some(verdict) = verdicts.get(&key) {
+                    let new = || Disk::new(series, serial, *verdict);
+                    disks.entry(key).or_insert_with(new).add(series);
+                }
             }
         }
-        let mut disks: Vec<Disk> = disks.into_values().collect();
-        for disk in &mut disks {
-            disk.read(response);
-            disk.verdict = disk.judge(alerts, has_rules);
+
+        for (name, _) in NUMBERS {
+            for series in answer.all(name) {
+                if let Some(disk) = disks.get_mut(&key(series)) {
+                    disk.numbers
+                        .extend(named::value(series).map(|value| (name, value)));
+                }
+            }
         }
+
+        let mut disks: Vec<Disk> = disks.into_values().collect();
         disks.sort_by_key(|disk| (disk.is_spare, disk.bay.parse().unwrap_or(u32::MAX)));
         Disks(disks)
     }
 
-    /// The disks that colour a tile: those of a pool, or those of a host that are in no pool.
+    /// The disks of a tile: those of a pool, or those of a host that are in no pool.
     pub(super) fn of_tile<'a>(&'a self, tile: &'a Tile) -> impl Iterator<Item = &'a Disk> {
         self.of_machine(tile).filter(|disk| match tile.kind {
             Kind::Pool => disk.pools().any(|pool| pool == tile.name),
@@ -113,28 +137,19 @@ impl Disks {
 }
 
 impl Disk {
-    fn new(series: &Series, response: &[Series]) -> Disk {
+    fn new(series: &Series, serial: &str, verdict: Judged) -> Disk {
         let names = ["name", "disk", "serial"].map(|name| series.label(name));
         let name = names.into_iter().find(|name| !name.is_empty());
         Disk {
             host: without_port(series.label("instance")).to_owned(),
-            serial: serial(series, response).to_owned(),
+            serial: serial.to_owned(),
             name: words::name(name.unwrap_or_default()),
             bay: words::name(series.label("bay")),
             model: words::name(series.label("model")),
             places: Vec::new(),
             is_spare: series.label("number") == "spare",
-            verdict: NO_DATA,
+            verdict,
             numbers: BTreeMap::new(),
-        }
-    }
-
-    /// What is equal for the partitions of one disk.
-    fn identity(&self, series: &Series) -> String {
-        match (self.serial.as_str(), series.label("name")) {
-            ("", "") => format!("{}/{}", series.label("pool"), series.label("vdev")),
-            ("", name) => name.to_owned(),
-            (serial, _) => serial.to_owned(),
         }
     }
 
@@ -145,57 +160,22 @@ impl Disk {
         }
     }
 
-    fn read(&mut self, response: &[Series]) {
-        for series in response {
-            if self.is_on_host(&series.metric) && self.is_named_by(&series.metric) {
-                let value = named::value(series).unwrap_or(f64::NAN);
-                self.numbers.insert(series.label("number").into(), value);
-            }
-        }
-    }
-
     fn is_on_host(&self, labels: &Labels) -> bool {
         without_port(label(labels, "instance")) == self.host
     }
 
-    fn is_named_by(&self, labels: &Labels) -> bool {
+    pub(crate) fn is_named_by(&self, labels: &Labels) -> bool {
         // Not by its place then: an alert about the old disk outlasts the replacement.
         let serial = label(labels, "serial");
         if !self.serial.is_empty() && !serial.is_empty() {
             // Another project's exporter may have another `instance`. Ours must match: a disk that
             // tells no serial number has its device there, as on other hosts.
-            let is_foreign = label(labels, "alertname").starts_with("Disk");
+            let is_foreign = !label(labels, "job").contains("gjallarhorn");
             return serial == self.serial && (is_foreign || self.is_on_host(labels));
         }
         let place = (label(labels, "pool"), label(labels, "vdev"));
         let is_it = |(pool, vdev): &(String, String)| place == (pool.as_str(), vdev.as_str());
         self.is_on_host(labels) && self.places.iter().any(is_it)
-    }
-
-    fn judge(&self, alerts: &[Alert], has_rules: bool) -> Verdict {
-        let about_it = alerts.iter().filter(|one| self.is_named_by(&one.labels));
-        let (unknown, seen): (Vec<&Alert>, Vec<&Alert>) =
-            about_it.partition(|alert| alert.state == State::Unknown);
-        let has = |name: &str| self.numbers.contains_key(name);
-        let holds = |verdict: &Verdict| {
-            let says_it = |one: &&Alert| verdict.alerts.contains(&label(&one.labels, "alertname"));
-            has(verdict.word) || seen.iter().any(says_it)
-        };
-        if let Some(fault) = FAULTS.into_iter().find(holds) {
-            return fault;
-        }
-        let is_in_pool = !self.places.is_empty();
-        if !is_in_pool && holds(&NO_SMART) {
-            return NO_SMART;
-        }
-        let is_healthy = has(if is_in_pool { "online" } else { "passed" });
-        if !has_rules || !is_healthy || !unknown.is_empty() || holds(&NO_DATA) {
-            NO_DATA
-        } else if has("passed") {
-            OK
-        } else {
-            NO_SMART
-        }
     }
 
     pub(super) fn pools(&self) -> impl Iterator<Item = &str> {
@@ -218,13 +198,21 @@ impl Disk {
     }
 }
 
+/// The host and the serial number in a series.
+fn key(series: &Series) -> (&str, &str) {
+    (
+        without_port(series.label("instance")),
+        series.label("serial"),
+    )
+}
+
 /// ZFS may know a USB disk only by the serial number of its enclosure.
-fn serial<'a>(series: &'a Series, response: &'a [Series]) -> &'a str {
+fn serial<'a>(series: &'a Series, smart: &'a [Series]) -> &'a str {
     let is_same = |one: &&Series| {
         ["instance", "device"].map(|name| one.label(name) == series.label(name)) == [true; 2]
     };
     if series.label("slot").contains("-usb")
-        && let Some(smart) = named::all(response, "smart").find(is_same)
+        && let Some(smart) = smart.iter().find(is_same)
     {
         return smart.label("serial");
     }

@@ -1,32 +1,30 @@
 //! The page `/wall`, for a small display: all alerts, and the numbers that matter.
 //!
-//! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`]
+//! [`tiles`] has the queries and makes tiles of their answers, with their `alerts`. [`prometheus`]
 //! asks, `row` has the words of a tile, `sheet` what a tap on it opens, and [`view`] makes the
 //! HTML. The script of the page keeps the clock, replaces the part that changes, and leaves out
 //! details until it fits the screen. `band` says which alert is the worst.
 //!
-//! `numbers`, `figures`, `disks` and `supply` have the queries of each kind of tile. `verdict`
-//! judges a disk, and `reasons` finds the words for each alert.
+//! `figures`, `basics`, `disks` and `supply` have the numbers of each kind of tile, and `reasons`
+//! finds the words for each alert. The colours are those of [`crate::verdicts`].
 
+mod alerts;
 mod band;
 mod basics;
 mod disks;
-mod figures;
-mod judge;
+pub(crate) mod figures;
 mod marks;
-mod named;
-mod numbers;
+pub(crate) mod named;
 pub(crate) mod prometheus;
 mod reasons;
 mod row;
 mod sections;
 mod sheet;
-mod supply;
+pub(crate) mod supply;
 mod tile;
 pub mod tiles;
-mod verdict;
 mod view;
-mod words;
+pub(crate) mod words;
 
 use std::sync::{Arc, LazyLock};
 
@@ -41,7 +39,6 @@ use gjallarhorn_service::http::Route;
 use crate::facts::muted::Mutes;
 use crate::{frame, status};
 use prometheus::{Numbers, Prometheus};
-use tiles::Details;
 use view::View;
 
 /// The most characters of the line of an alert.
@@ -81,7 +78,7 @@ pub(crate) fn route(
             let numbers = async {
                 match &*prometheus {
                     Some(prometheus) => prometheus.everything().await,
-                    None => (Numbers::default(), Details::default()),
+                    None => (Numbers::default(), Arc::default()),
                 }
             };
             let ((numbers, details), muted) = tokio::join!(numbers, mutes.list());

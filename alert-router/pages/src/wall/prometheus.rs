@@ -1,20 +1,30 @@
-//! Asks Prometheus for the numbers of the wall page, but only while somebody looks at it.
+//! Asks Prometheus for the verdicts and numbers, but only while somebody looks at them.
 
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_daemon::api::{self, Api};
+use gjallarhorn_daemon::api::Api;
+use gjallarhorn_daemon::api::prometheus::{MOST_SERIES, Series, query};
+use gjallarhorn_daemon::shared::Shared;
 use tokio::sync::Mutex;
-use tokio::time::{Instant, timeout};
+use tokio::task::JoinSet;
+use tokio::time::Instant;
 
-use super::tiles::{Details, Tile, details, queries, tiles};
+use super::figures::FULL_IN;
+use super::tiles::{self, Details, Tile};
+use crate::verdicts::judged;
 
 /// How long an answer is shown before Prometheus is asked again.
 const FRESH: Duration = Duration::from_secs(20);
-/// How long all queries may take together. The page waits for them.
-const DEADLINE: Duration = Duration::from_secs(4);
+/// The same after the router's alerts have changed. In a storm they do all the time.
+const FRESH_AFTER_NEWS: Duration = Duration::from_secs(2);
+/// The same for the forecast of the pools.
+const FORECAST: Duration = Duration::from_secs(30 * 60);
 
 /// The alert Watchdog always fires, so without it no other alert can be there.
-const NO_RULES: &str = "Prometheus has just started, or the alert rules are not loaded, cannot fire or are older than 0.3.0.";
+const NO_RULES: &str =
+    "Prometheus has just started, or the alert rules are not loaded or cannot fire.";
 
 /// What Prometheus said last.
 #[derive(Clone, Debug, Default)]
@@ -29,7 +39,18 @@ pub(crate) struct Numbers {
 #[derive(Debug)]
 pub(crate) struct Prometheus {
     api: Api,
-    last: Mutex<Option<(Instant, (Numbers, Details))>>,
+    /// Has the alerts that are shown beside the numbers.
+    shared: Option<Arc<Shared>>,
+    last: Mutex<Last>,
+}
+
+#[derive(Debug, Default)]
+struct Last {
+    /// When it was asked, and a hash of the router's alerts then.
+    asked: Option<(Instant, u64)>,
+    numbers: Numbers,
+    details: Arc<Details>,
+    forecast: Option<(Instant, Vec<Series>)>,
 }
 
 impl Prometheus {
@@ -37,8 +58,15 @@ impl Prometheus {
     pub(crate) fn new(api: Api) -> Prometheus {
         Prometheus {
             api,
+            shared: None,
             last: Mutex::default(),
         }
+    }
+
+    /// It is asked again when these alerts change, so that no tile is older than the band above it.
+    pub(crate) fn following(mut self, shared: &Arc<Shared>) -> Prometheus {
+        self.shared = Some(shared.clone());
+        self
     }
 
     /// The server, for other queries.
@@ -52,45 +80,75 @@ impl Prometheus {
     }
 
     /// The same, and the further lines of the tiles.
-    pub(super) async fn everything(&self) -> (Numbers, Details) {
+    pub(crate) async fn everything(&self) -> (Numbers, Arc<Details>) {
         let mut last = self.last.lock().await;
-        if let Some((at, numbers)) = &*last
-            && at.elapsed() < FRESH
-        {
-            return numbers.clone();
+        let alerts = self.alerts();
+        let is_fresh = |(at, then): (Instant, u64)| {
+            at.elapsed() < FRESH_AFTER_NEWS || (then == alerts && at.elapsed() < FRESH)
+        };
+
+        if !last.asked.is_some_and(is_fresh) {
+            self.renew(&mut last).await;
+            last.asked = Some((Instant::now(), alerts));
         }
-        let answer = timeout(DEADLINE, self.ask())
-            .await
-            .unwrap_or_else(|_| Err("timeout".into()));
-        let numbers = answer.unwrap_or_else(|reason| {
-            let tiles = last
-                .iter()
-                .flat_map(|(_, (numbers, _))| &numbers.tiles)
-                .map(Tile::unknown)
-                .collect();
-            let details = last.as_ref().map(|(_, (_, details))| details.unknown());
-            (
-                Numbers {
-                    tiles,
-                    problem: Some(format!("Prometheus cannot be reached ({reason}).")),
-                },
-                details.unwrap_or_default(),
-            )
-        });
-        *last = Some((Instant::now(), numbers.clone()));
-        numbers
+        (last.numbers.clone(), last.details.clone())
     }
 
-    async fn ask(&self) -> Result<(Numbers, Details), String> {
-        let mut responses = Vec::new();
-        for query in queries() {
-            responses.push(api::prometheus::query(&self.api, &query).await?);
-            if responses.iter().map(Vec::len).sum::<usize>() > api::prometheus::MOST_SERIES {
+    fn alerts(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        if let Some(shared) = &self.shared {
+            for group in shared.engine().firing_groups() {
+                (group.id.0, group.line).hash(&mut hasher);
+            }
+        }
+        hasher.finish()
+    }
+
+    async fn renew(&self, last: &mut Last) {
+        let (responses, ()) = tokio::join!(self.ask(), self.forecast(&mut last.forecast));
+
+        let (tiles, details, problem) = match responses {
+            Ok(mut responses) => {
+                responses.splice(..0, last.forecast.clone().map(|(_, series)| series));
+                let (tiles, details) = tiles::read(responses);
+                let problem = (!details.has_rules).then(|| NO_RULES.to_owned());
+                (tiles, details, problem)
+            }
+            Err(reason) => (
+                last.numbers.tiles.iter().map(Tile::unknown).collect(),
+                last.details.unknown(),
+                Some(format!("Prometheus cannot be reached ({reason}).")),
+            ),
+        };
+        (last.numbers, last.details) = (Numbers { tiles, problem }, Arc::new(details));
+    }
+
+    /// Sends all queries at once. Each has the deadline of the client.
+    async fn ask(&self) -> Result<Vec<Vec<Series>>, String> {
+        let mut asked = JoinSet::new();
+        for (at, text) in tiles::queries().into_iter().enumerate() {
+            let api = self.api.clone();
+            asked.spawn(async move { (at, query(&api, &text).await) });
+        }
+
+        let mut responses = vec![Vec::new(); asked.len()];
+        while let Some(done) = asked.join_next().await {
+            let (at, series) = done.map_err(|_| "stopped".to_owned())?;
+            responses[at] = series?;
+            if responses.iter().map(Vec::len).sum::<usize>() > MOST_SERIES {
                 return Err("too many series".to_owned());
             }
         }
-        let (tiles, has_rules) = tiles(&responses);
-        let problem = (!has_rules).then(|| NO_RULES.to_owned());
-        Ok((Numbers { tiles, problem }, details(&responses)))
+        Ok(responses)
+    }
+
+    /// Renews an old forecast. The tiles do without it if it fails.
+    async fn forecast(&self, kept: &mut Option<(Instant, Vec<Series>)>) {
+        if kept.as_ref().is_some_and(|(at, _)| at.elapsed() < FORECAST) {
+            return;
+        }
+        let named = super::named::queries([(FULL_IN.to_owned(), judged::full_in().to_owned())]);
+        let series = query(&self.api, &named.concat()).await;
+        *kept = series.ok().map(|series| (Instant::now(), series));
     }
 }

@@ -7,10 +7,11 @@ use sha2::{Digest, Sha256};
 use super::basics::Cell;
 use super::figures::Figure;
 use super::marks::{self, Mark};
+use super::named;
 use super::reasons::Reason;
 use super::supply::Service;
-use super::tiles::{Details, Fact, Kind, State, Tile};
-use super::words::{LONGEST_NAME, bytes, counted, name, percent, seconds, share};
+use super::tiles::{Details, Kind, State, Tile};
+use super::words::{self, LONGEST_NAME, bytes, counted, name, percent, seconds, share};
 
 /// A tile on the page. If there is no room, the page leaves out `extras`, then `details`, then what
 /// is drawn.
@@ -69,13 +70,6 @@ impl Row {
     pub(super) fn of(tile: &Tile, details: &Details, reasons: Vec<Reason>) -> Row {
         let place = (tile.name.as_str(), tile.host.as_str());
         let mut row = Row::new(Some(tile.kind), place, tile.state, reasons);
-        if let Some(words) = without_numbers(tile) {
-            // Its alert says the same.
-            if row.reasons.is_empty() {
-                row.value = words;
-            }
-            return row;
-        }
         match tile.kind {
             Kind::Pool => row.pool(tile, details),
             Kind::Cluster => row.cluster(tile, details),
@@ -84,15 +78,33 @@ impl Row {
             Kind::Host => row.host(tile, details),
             Kind::Alert => {}
         }
-        for (fact, value) in &tile.facts {
-            // An alert says what is wrong, but not what is unknown.
-            if tile.alerts.is_empty() || fact.state(*value) == State::Unknown {
-                row.say(trouble(*fact, *value));
-            }
+        if tile.state > State::Ok {
+            row.explain(tile, details);
         }
-        row.say(missing_since(tile).map(|since| format!("some data missing since {since}")));
-        row.say(disk_trouble(tile, details));
         row
+    }
+
+    /// Says why a tile is not green, unless an alert, or what it shows already, says the same.
+    fn explain(&mut self, tile: &Tile, details: &Details) {
+        let mut words = tile.judged.word.to_owned();
+        if let Some(since) = tile.no_data_since.filter(|_| tile.state == State::Unknown) {
+            words = format!("no data since {}", time_of_day(&since));
+        } else if tile.kind == Kind::Alert {
+            "fires in Prometheus".clone_into(&mut words);
+        }
+        let reasons = self.reasons.iter().map(|reason| &reason.words);
+        let is_said = reasons
+            .chain([&self.value, &self.legend])
+            .any(|one| one.contains(&words));
+
+        if self.value.is_empty() && self.cells.is_empty() && self.legend.is_empty() {
+            if self.reasons.is_empty() {
+                self.value = words;
+            }
+        // Without rules nothing is green, and the page says why.
+        } else if tile.alerts.is_empty() && (details.has_rules || tile.state > State::Unknown) {
+            self.say(disk_trouble(tile, details).or((!is_said).then_some(words)));
+        }
     }
 
     fn say(&mut self, words: Option<String>) {
@@ -101,7 +113,11 @@ impl Row {
     }
 
     fn pool(&mut self, tile: &Tile, Details { figures, disks, .. }: &Details) {
-        if let Some(used) = known(tile, Fact::Used) {
+        let state = |figure| {
+            let series = figures.series(tile, figure).first();
+            series.map(|one| printable(one.label("state"), 12).to_uppercase())
+        };
+        if let Some(used) = figures.number(tile, Figure::Used) {
             self.bar = Some(percent(used));
             self.value = match figures.number(tile, Figure::Size) {
                 Some(size) => format!("{} of {}", share(used), bytes(size)),
@@ -109,26 +125,29 @@ impl Row {
             };
         }
         self.marks = marks::few(disks.of_tile(tile).map(Mark::of_disk));
-        let mut words = Vec::new();
-        if known(tile, Fact::NotOnline) > Some(0.0) {
-            let state = figures.series(tile, Figure::PoolState).first();
-            words.extend(state.map(|one| printable(one.label("state"), 12).to_uppercase()));
-        }
-        match known(tile, Fact::Tolerated) {
+        let mut legend = Vec::from_iter(state(Figure::PoolState));
+        match figures.number(tile, Figure::Tolerated) {
             Some(0.0) if figures.number(tile, Figure::Designed) == Some(0.0) => {
-                words.push("no redundancy".to_owned());
+                legend.push("no redundancy".to_owned());
             }
-            Some(disks) if disks < 0.0 => words.push("data unavailable".to_owned()),
-            Some(disks) => words.push(can_lose(disks, "disk")),
+            Some(disks) if disks < 0.0 => legend.push("data unavailable".to_owned()),
+            Some(disks) => legend.push(can_lose(disks, "disk")),
             None => {}
         }
         let spares = disks.of_tile(tile).filter(|disk| disk.is_spare);
         let is_usable = |class| !matches!(class, "lost" | "fails");
         match spares.filter(|disk| is_usable(disk.verdict.class)).count() {
             0 => {}
-            count => words.push(counted(count as f64, "spare")),
+            count => legend.push(counted(count as f64, "spare")),
         }
-        self.legend = words.join(", ");
+        self.legend = legend.join(", ");
+
+        if self.value.is_empty() && self.legend.is_empty() {
+            self.details
+                .extend(state(Figure::LastState).map(|state| format!("last seen {state}")));
+        }
+        self.details
+            .extend(figures.full_in(tile).map(words::full_in));
         if let Some(scan) = figures.series(tile, Figure::Scan).first() {
             let done = share(scan.value.1.parse().unwrap_or_default());
             let what = printable(scan.label("function"), 12);
@@ -139,10 +158,9 @@ impl Row {
     }
 
     fn cluster(&mut self, tile: &Tile, details: &Details) {
-        match known(tile, Fact::Tolerated) {
-            // Its alert says the same.
-            Some(nodes) if nodes < 1.0 && !self.reasons.is_empty() => {}
-            Some(nodes) if nodes < 0.0 => self.value = "no quorum".to_owned(),
+        match details.figures.number(tile, Figure::Nodes) {
+            // Its alert or its verdict says the same, or worse.
+            Some(nodes) if nodes < 1.0 && tile.state > State::Unknown => {}
             Some(nodes) => self.value = can_lose(nodes, "node"),
             None => {}
         }
@@ -170,17 +188,13 @@ impl Row {
             let items = figures.series(tile, figure).iter();
             self.lack(items.map(|one| name(one.label("item"))).collect(), word);
         }
-        if figures.has(tile, Figure::Paused) {
-            self.say(Some("paused".to_owned()));
-        } else if !tile.facts.contains_key(&Fact::DueIn) {
-            "by hand".clone_into(&mut self.legend);
-        }
         self.bar = figures.number(tile, Figure::Waited).map(percent);
-        if let Some(left) = known(tile, Fact::DueIn)
-            && left >= 0.0
-        {
-            self.legend = format!("deadline in {}", seconds(left));
-        }
+        self.legend = match figures.number(tile, Figure::DueIn) {
+            Some(left) if left >= 0.0 => format!("deadline in {}", seconds(left)),
+            Some(left) if tile.alerts.is_empty() => format!("OVERDUE for {}", seconds(-left)),
+            None if tile.state == State::Ok => "by hand".to_owned(),
+            _ => String::new(),
+        };
         match figures.number(tile, Figure::ReadBack) {
             Some(f64::INFINITY) if !figures.has(tile, Figure::Age) => {}
             Some(f64::INFINITY) => self.details.push("made, not read back".to_owned()),
@@ -205,11 +219,15 @@ impl Row {
     }
 
     fn coverage(&mut self, tile: &Tile, details: &Details) {
-        let count = |fact| known(tile, fact).unwrap_or_default();
-        let covered = count(Fact::Covered);
-        let all = covered + count(Fact::NotCovered) + count(Fact::MaybeCovered);
+        let count = |states: &[&str]| -> f64 {
+            let all = details.figures.series(tile, Figure::Volumes).iter();
+            let own = all.filter(|one| states.contains(&one.label("state")));
+            own.filter_map(named::value).fold(0.0, |sum, one| sum + one)
+        };
+        let covered = count(&["covered"]);
+        let all = covered + count(&["none", "dropped", "late", "unknown", "new"]);
         // Without the list, it is not known that there are none.
-        if all > 0.0 || count(Fact::NotListed) == 0.0 {
+        if all > 0.0 || tile.state == State::Ok {
             self.legend = format!("{covered:.0} of {all:.0} volumes have a copy");
         }
         if let Some(share) = details.shares.get(&tile.host) {
@@ -221,21 +239,19 @@ impl Row {
     }
 
     fn host(&mut self, tile: &Tile, Details { basics, .. }: &Details) {
-        self.cells = basics.cells(tile);
-        self.extras = basics.extras(tile);
-        for words in basics.unknown(tile) {
-            self.say(Some(words));
+        let cells = basics.cells(tile);
+        if tile.state == State::Ok || cells.iter().any(|cell| !cell.text.is_empty()) {
+            self.cells = cells;
         }
+        self.extras = basics.extras(tile);
     }
 }
 
-/// The worst disk of a tile, unless an alert speaks of it.
+/// The worst disk of a tile, if it is as bad as the tile.
 fn disk_trouble(tile: &Tile, details: &Details) -> Option<String> {
     let disks = details.disks.of_tile(tile);
-    let disk = disks.max_by_key(|disk| disk.verdict.state)?;
-    // Without rules no disk is green, and the page says why.
-    let is_news = tile.alerts.is_empty() && details.has_rules;
-    if !is_news || disk.verdict.state == State::Ok {
+    let disk = disks.max_by_key(|disk| disk.verdict)?;
+    if State::from(disk.verdict.verdict) < tile.state {
         return None;
     }
     let word = disk.verdict.word;
@@ -244,71 +260,6 @@ fn disk_trouble(tile: &Tile, details: &Details) -> Option<String> {
         1 => Some(format!("{}: {word}", disk.short_name())),
         count => Some(format!("{count} disks: {word}")),
     }
-}
-
-/// What a tile says that has no current numbers.
-fn without_numbers(tile: &Tile) -> Option<String> {
-    if tile.is_down() {
-        return Some("no answer".into());
-    }
-    let has_numbers = tile.facts.values().any(|value| !value.is_nan());
-    if let Some(since) = missing_since(tile)
-        && !has_numbers
-    {
-        return Some(format!("no data since {since}"));
-    }
-    if tile.kind == Kind::Alert && tile.state > State::Unknown {
-        return Some("fires in Prometheus".into());
-    }
-    if !has_numbers {
-        return Some("unknown".into());
-    }
-    None
-}
-
-/// Since when an alert about a tile has no data, unless another one says more.
-fn missing_since(tile: &Tile) -> Option<String> {
-    if tile.state != State::Unknown {
-        return None;
-    }
-    tile.no_data_since.as_ref().map(time_of_day)
-}
-
-/// The words for a number that is missing, or for bad news that nothing else on the tile shows.
-fn trouble(fact: Fact, value: f64) -> Option<String> {
-    if value.is_nan() {
-        let what = match fact {
-            Fact::Tolerated => "redundancy",
-            Fact::Used => "space",
-            Fact::DueIn => "next backup",
-            Fact::Celsius => "temperature",
-            Fact::WeakPower => "power",
-            Fact::NotOnline => "state",
-            _ => return None,
-        };
-        return Some(format!("{what} unknown"));
-    }
-    if fact.state(value) == State::Ok {
-        return None;
-    }
-    Some(match fact {
-        Fact::Down => "one exporter does not answer".into(),
-        Fact::DueIn => format!("OVERDUE for {}", seconds(-value)),
-        Fact::WeakPower => "weak power supply".into(),
-        Fact::PartsMissing => format!("{} missing", counted(value, "part")),
-        Fact::NewestBad => "last backup not good".into(),
-        Fact::NotCovered => format!("{value:.0}\u{a0}not backed up"),
-        Fact::MaybeCovered => format!("{value:.0}\u{a0}unknown"),
-        Fact::NotListed => "list unreadable".into(),
-        Fact::Tolerated | Fact::Used | Fact::Celsius | Fact::NotOnline | Fact::Covered => {
-            return None;
-        }
-    })
-}
-
-fn known(tile: &Tile, fact: Fact) -> Option<f64> {
-    let value = tile.facts.get(&fact).copied();
-    value.filter(|value| !value.is_nan())
 }
 
 fn can_lose(count: f64, what: &str) -> String {

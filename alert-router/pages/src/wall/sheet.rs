@@ -7,10 +7,11 @@ use super::marks::{self, Mark};
 use super::named;
 use super::reasons::Reason;
 use super::row::Row;
-use super::supply::{LAYERS, LOGIN_ONLY, Service, Supply};
+use super::supply::{LAYERS, Service, Supply};
 use super::tile::{Kind, Tile};
 use super::tiles::Details;
 use super::words::{bytes, counted, name, percent, seconds, share};
+use crate::facts::problems::{Problem, page_path};
 
 /// The most lines of a table.
 const MOST_LINES: usize = 60;
@@ -64,9 +65,18 @@ impl Sheet {
     pub(super) fn of_service(service: &Service, alerts: Vec<Reason>, supply: &Supply) -> Sheet {
         let table = match &service.ups {
             Some(name) => ("UPS", ups(name, supply)),
-            None => ("Probes", probes(service, supply)),
+            None => ("Probes", probes(supply)),
         };
         Sheet::new(Row::of_service(service, Vec::new()), alerts, vec![table])
+    }
+
+    /// Gives its alerts the order of the band and the list below it. Other reasons follow.
+    pub(super) fn order_reasons(&mut self, problems: &[Problem]) {
+        let paths = Vec::from_iter(problems.iter().map(|one| Some(page_path(&one.cause))));
+        self.reasons.sort_by_cached_key(|reason| {
+            let place = paths.iter().position(|path| *path == reason.path);
+            place.unwrap_or(paths.len())
+        });
     }
 
     fn new(row: Row, mut reasons: Vec<Reason>, tables: Vec<(&'static str, Vec<Line>)>) -> Sheet {
@@ -95,8 +105,10 @@ impl Table {
 }
 
 impl Line {
-    fn rank(&self) -> u8 {
-        self.mark.as_ref().map_or(2, Mark::rank)
+    /// What is lost comes before other faults.
+    fn rank(&self) -> (u8, bool) {
+        let mark = self.mark.as_ref();
+        mark.map_or((2, true), |mark| (mark.rank(), mark.class != "lost"))
     }
 }
 
@@ -263,17 +275,16 @@ fn ups(ups: &str, supply: &Supply) -> Vec<Line> {
     lines.into_iter().flatten().collect()
 }
 
-fn probes(service: &Service, supply: &Supply) -> Vec<Line> {
+fn probes(supply: &Supply) -> Vec<Line> {
     let mut lines = Vec::new();
     for (layer, kind) in LAYERS {
         for probe in supply.probes(layer) {
             let target = probe.label("target");
+            let judged = supply.judged(layer, target);
+            // A layer works while one of its targets answers.
             let (class, value) = match named::value(probe) {
-                None => ("unsure", "no data"),
-                Some(0.0) => ("lost", "down"),
-                Some(LOGIN_ONLY) => ("unsure", "login only"),
-                Some(_) if service.has_alert_about(target) => ("warns", "up"),
-                Some(_) => ("works", "up"),
+                Some(0.0) if judged.class != "unsure" => ("lost", "down"),
+                _ => (judged.class, judged.word),
             };
             let took = supply.took(layer, target);
             let cells = [

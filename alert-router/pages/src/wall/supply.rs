@@ -1,24 +1,16 @@
 //! Power and internet: what each UPS says, and what the probes find.
 
-use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use gjallarhorn_daemon::api::prometheus::Series;
 use gjallarhorn_engine::Labels;
 
-use super::named;
-use super::numbers::KNOWN_FOR;
+use super::named::{self, Named, fresh};
 use super::tile::{Alert, State, label};
 use super::words::{self, counted, seconds, share};
+use crate::verdicts::judged::Judged;
+use crate::verdicts::{Kind, Verdict};
 
-/// The alerts about the network. They name no host.
-const NETWORK_ALERTS: [&str; 6] = [
-    "GatewayDown",
-    "InternetDown",
-    "DnsDown",
-    "WebsiteDown",
-    "WebsiteCertExpiring",
-    "PortDown",
-];
 /// The layers of the network from the inside out, and what a person calls them.
 pub(super) const LAYERS: [(&str, &str); 5] = [
     ("gateway", "gateway"),
@@ -28,60 +20,43 @@ pub(super) const LAYERS: [(&str, &str); 5] = [
     ("tcp", "port"),
 ];
 /// The value of "answers" for a website that shows only a login.
-pub(super) const LOGIN_ONLY: f64 = -1.0;
+const LOGIN_ONLY: f64 = -1.0;
 
-/// As the rules, it also takes the metrics of blackbox_exporter, and of two exporters for NUT.
-pub(super) fn query() -> String {
-    let status = "house_ups_status or network_ups_tools_ups_status or nut_ups_status";
-    let on_battery = format!(
-        "{} or 0 * group by (ups) ({status}) \
-         or NaN * group by (ups) (last_over_time(house_ups_up[{KNOWN_FOR}s]))",
-        ups_has("OB")
-    );
-    let as_web = r#""layer", "web", "", """#;
-    // A layer is missed, and not a target: the gateway may get another address.
+/// The queries with their names. As the rules, they also take the metrics of blackbox_exporter, and
+/// of two exporters for NUT.
+pub(super) fn queries() -> impl Iterator<Item = (String, String)> {
+    let on_battery = r#"house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}"#;
     let answers = format!(
-        "max by (layer, target) (house_probe_success \
-         or {LOGIN_ONLY} * label_replace(house_website_login_only, {as_web}) or label_replace(\
-         probe_success{{layer=~\"gateway|internet|dns|web\"}}, \"target\", \"$1\", \"instance\", \"(?:https?://)?(.+)\")) \
-         or on (layer) NaN * group by (layer) (last_over_time(house_probe_success[{KNOWN_FOR}s]) \
-         or label_replace(last_over_time(house_website_login_only[{KNOWN_FOR}s]), {as_web}))"
+        "house_probe_success or {LOGIN_ONLY} * label_replace(house_website_login_only, \"layer\", \"web\", \"\", \"\") \
+         or label_replace(probe_success{{layer=~\"gateway|internet|dns|web\"}}, \"target\", \"$1\", \"instance\", \"(?:https?://)?(.+)\")"
     );
-    named::query([
-        ("on battery", on_battery.as_str()),
-        (
-            "calibrates",
-            "max by (ups) (house_ups_status{status=\"CAL\"})",
-        ),
-        ("is off", &ups_has("OFF")),
-        ("is bypassed", &ups_has("BYPASS")),
-        ("is overloaded", &ups_has("OVER")),
-        ("charge", "min by (ups) (house_ups_battery_charge_ratio)"),
-        ("lasts", "min by (ups) (house_ups_battery_runtime_seconds)"),
-        ("ups load", "max by (ups) (house_ups_load_ratio)"),
-        ("answers", &answers),
-        (
-            "took",
-            "min by (layer, target) (house_probe_duration_seconds)",
-        ),
+    let (of_ups, of_probe) = ("min by (ups)", "min by (layer, target)");
+    let queries = [
+        ("on battery", "max by (ups)", on_battery),
+        ("charge", of_ups, "house_ups_battery_charge_ratio"),
+        ("lasts", of_ups, "house_ups_battery_runtime_seconds"),
+        ("ups load", "max by (ups)", "house_ups_load_ratio"),
+        ("answers", "max by (layer, target)", &answers),
+        ("took", of_probe, "house_probe_duration_seconds"),
         (
             "expires",
-            "max by (target) (house_certificate_expiry_timestamp_seconds) - time()",
+            "max by (target)",
+            "house_certificate_expiry_timestamp_seconds - time()",
         ),
-    ])
+    ];
+    let query = |(name, by, value): (&str, &str, &str)| {
+        (name.to_owned(), format!("{by} ({})", fresh(value)))
+    };
+    queries.map(query).into_iter()
 }
 
-/// The query for whether a status of each UPS is set.
-fn ups_has(status: &str) -> String {
-    format!(
-        "max by (ups) (house_ups_status{{status=\"{status}\"}} or network_ups_tools_ups_status{{flag=\"{status}\"}} \
-         or nut_ups_status{{status=\"{status}\"}})"
-    )
-}
-
-/// The response to [`query`].
+/// The verdicts on power and internet, and their numbers.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Supply(pub(super) Vec<Series>);
+pub(crate) struct Supply {
+    /// Each UPS, layer of the network from the inside out, and website, with its name.
+    pub(crate) subjects: Vec<(Kind, String, Judged)>,
+    answer: Arc<Named>,
+}
 
 /// A UPS, or the network.
 #[derive(Clone, Debug)]
@@ -91,133 +66,126 @@ pub(super) struct Service {
     pub(super) ups: Option<String>,
     pub(super) state: State,
     pub(super) value: String,
-    /// What its numbers show to be wrong or unknown.
+    /// The reason of its verdict, unless it is healthy.
     pub(super) trouble: Option<String>,
     pub(super) alerts: Vec<Alert>,
 }
 
 impl Supply {
-    /// The same services when their numbers are not known.
-    pub(super) fn unknown(&self) -> Supply {
-        let mut unknown = self.clone();
-        for series in &mut unknown.0 {
-            "NaN".clone_into(&mut series.value.1);
+    pub(super) fn of(answer: Arc<Named>) -> Supply {
+        let mut subjects = Vec::new();
+        for (kind, key) in [
+            (Kind::Ups, "ups"),
+            (Kind::Network, "layer"),
+            (Kind::Website, "target"),
+        ] {
+            let subject =
+                |(series, judged): (&Series, _)| (kind, series.label(key).to_owned(), judged);
+            subjects.extend(kind.all(&answer).map(subject));
         }
-        unknown
+        let place = |name: &str| LAYERS.iter().position(|(layer, _)| *layer == name);
+        subjects.sort_by_key(|(kind, name, _)| (*kind == Kind::Website, place(name), name.clone()));
+        Supply { subjects, answer }
     }
 
-    pub(super) fn services(&self, alerts: &[Alert], has_rules: bool) -> Vec<Service> {
-        let names = named::all(&self.0, "on battery").map(|one| one.label("ups"));
-        let names: BTreeSet<&str> = names.collect();
-        let mut services: Vec<Service> = names.into_iter().map(|ups| self.power(ups)).collect();
-        if named::all(&self.0, "answers").next().is_some() {
-            services.push(self.network());
+    /// The same services when their numbers are not known.
+    pub(super) fn unknown(&self) -> Supply {
+        let unknown = |(kind, name, _): &(Kind, String, _)| (*kind, name.clone(), Judged::NO_DATA);
+        Supply {
+            subjects: self.subjects.iter().map(unknown).collect(),
+            answer: Arc::default(),
         }
+    }
+
+    pub(super) fn services(&self, alerts: &[Alert]) -> Vec<Service> {
+        let power = self
+            .of_kind(Kind::Ups)
+            .map(|(ups, judged)| self.power(ups, judged));
+        let mut services: Vec<Service> = power.chain(self.network()).collect();
         for service in &mut services {
-            let best = if has_rules { State::Ok } else { State::Unknown };
-            let own = alerts.iter().filter(|one| service.is_named_by(&one.labels));
-            service.alerts = own.cloned().collect();
-            let states = service.alerts.iter().map(|alert| alert.state);
-            service.state = states.fold(service.state.max(best), State::max);
-            service.alerts.retain(|alert| alert.state > State::Unknown);
+            let is_its =
+                |one: &&Alert| one.state > State::Unknown && service.is_named_by(&one.labels);
+            service.alerts = alerts.iter().filter(is_its).cloned().collect();
         }
         services
     }
 
+    /// The verdict on a probe: that of its website or port, or of its layer.
+    pub(super) fn judged(&self, layer: &str, target: &str) -> Judged {
+        let of_layer = self.of_kind(Kind::Network).find(|(name, _)| *name == layer);
+        let found = of_layer.or(self
+            .of_kind(Kind::Website)
+            .find(|(name, _)| *name == target));
+        found.map_or(Judged::NO_DATA, |(_, judged)| judged)
+    }
+
+    fn of_kind(&self, kind: Kind) -> impl Iterator<Item = (&str, Judged)> {
+        let own = self.subjects.iter().filter(move |one| one.0 == kind);
+        own.map(|(_, name, judged)| (name.as_str(), *judged))
+    }
+
     /// A number of the UPS or target that `key` and `value` name.
     pub(super) fn number(&self, name: &str, key: &str, value: &str) -> Option<f64> {
-        let series = named::all(&self.0, name).find(|one| one.label(key) == value);
-        series.and_then(named::value)
+        let mut all = self.answer.all(name).iter();
+        named::value(all.find(|one| one.label(key) == value)?)
     }
 
     pub(super) fn probes<'a>(&'a self, layer: &'a str) -> impl Iterator<Item = &'a Series> {
-        named::all(&self.0, "answers").filter(move |one| one.label("layer") == layer)
+        let all = self.answer.all("answers").iter();
+        all.filter(move |one| one.label("layer") == layer)
     }
 
-    fn power(&self, ups: &str) -> Service {
+    fn power(&self, ups: &str, judged: Judged) -> Service {
         let number = |name| self.number(name, "ups", ups);
-        let (state, trouble) = match number("on battery") {
-            None => (State::Unknown, Some("no data")),
-            // A UPS that measures its battery is on battery on purpose.
-            Some(1.0) if number("calibrates") != Some(1.0) => (State::Warning, Some("power cut")),
-            Some(_) if number("is off") == Some(1.0) => (State::Warning, Some("switched off")),
-            Some(_) if number("is overloaded") == Some(1.0) => (State::Warning, Some("overloaded")),
-            Some(_) if number("is bypassed") == Some(1.0) => (State::Warning, Some("on bypass")),
-            Some(_) => (State::Ok, None),
-        };
         let charge = number("charge").map(|charge| format!("battery {}", share(charge)));
         let lasts = number("lasts").map(|lasts| format!("{:.0}\u{a0}min", lasts / 60.0));
         Service {
             name: "power",
             ups: Some(ups.to_owned()),
-            state,
+            state: judged.verdict.into(),
             value: Vec::from_iter(charge.into_iter().chain(lasts)).join(", "),
-            trouble: trouble.map(str::to_owned),
+            trouble: (judged.verdict > Verdict::Healthy).then(|| judged.word.to_owned()),
             alerts: Vec::new(),
         }
     }
 
-    /// The probes of websites and ports.
-    fn sites(&self) -> impl Iterator<Item = &Series> {
-        self.probes("web").chain(self.probes("tcp"))
-    }
-
-    fn network(&self) -> Service {
-        let sites: Vec<f64> = self.sites().filter_map(named::value).collect();
-        let up = sites.iter().filter(|answers| **answers > 0.0).count();
-        let all = sites.len() as f64;
+    /// One tile for the network and all websites and ports.
+    fn network(&self) -> Option<Service> {
+        // Of several that fail, the innermost is the cause.
+        let all = self.subjects.iter().filter(|one| one.0 != Kind::Ups);
+        let (_, worst, judged) = all.rev().max_by_key(|(.., judged)| judged.verdict)?;
 
         // Websites of the house show nothing about the internet.
-        let has = |layer| self.probes(layer).next().is_some();
-        let (name, count) = match (has("internet"), has("web"), has("tcp")) {
-            (true, _, true) => ("internet", counted(all, "service")),
-            (true, _, false) => ("internet", counted(all, "website")),
-            (false, _, true) => ("services", all.to_string()),
-            (false, true, false) => ("websites", all.to_string()),
-            (false, false, false) => ("network", String::new()),
+        let sites = self.of_kind(Kind::Website).count() as f64;
+        let has_internet = self
+            .of_kind(Kind::Network)
+            .any(|(name, _)| name == "internet");
+        let (name, count) = match (has_internet, self.probes("tcp").next().is_some()) {
+            (true, true) => ("internet", counted(sites, "service")),
+            (true, false) => ("internet", counted(sites, "website")),
+            (false, true) => ("services", sites.to_string()),
+            (false, false) if sites > 0.0 => ("websites", sites.to_string()),
+            (false, false) => ("network", String::new()),
         };
-        let mut value = String::new();
-        if !sites.is_empty() {
-            value = format!("{up} of {count} up");
-        }
-        let (state, trouble) = self.network_trouble().unzip();
-        Service {
+
+        let probed: Vec<&Series> = self.probes("web").chain(self.probes("tcp")).collect();
+        let up = probed.iter().filter(|one| named::value(one) > Some(0.0));
+        let value = (!probed.is_empty()).then(|| format!("{} of {count} up", up.count()));
+        let trouble = format!("{}: {}", words::name(worst), judged.word);
+        Some(Service {
             name,
             ups: None,
-            state: state.unwrap_or(State::Ok),
-            value,
-            trouble,
+            state: judged.verdict.into(),
+            value: value.unwrap_or_default(),
+            trouble: (judged.verdict > Verdict::Healthy).then_some(trouble),
             alerts: Vec::new(),
-        }
-    }
-
-    /// The innermost layer that fails, as in the rules.
-    fn network_trouble(&self) -> Option<(State, String)> {
-        let best = |layer| self.probes(layer).filter_map(named::value).reduce(f64::max);
-        let is_down = |one: &&Series| named::value(one) == Some(0.0);
-        // Some gateways ignore pings.
-        let words = if best("gateway") == Some(0.0) && best("internet") != Some(1.0) {
-            "gateway does not answer".to_owned()
-        } else if best("internet") == Some(0.0) {
-            "no internet".to_owned()
-        } else if best("dns") == Some(0.0) {
-            "names are not resolved".to_owned()
-        } else if let Some(site) = self.sites().find(is_down) {
-            format!("{} is down", words::name(site.label("target")))
-        } else if named::all(&self.0, "answers").any(|one| named::value(one).is_none()) {
-            return Some((State::Unknown, "no data".to_owned()));
-        } else {
-            let is_login = |one: &&Series| named::value(one) == Some(LOGIN_ONLY);
-            let site = words::name(self.sites().find(is_login)?.label("target"));
-            return Some((State::Unknown, format!("{site}: login only")));
-        };
-        Some((State::Warning, words))
+        })
     }
 
     /// The seconds that an answer took. One address can be the gateway and the DNS server.
     pub(super) fn took(&self, layer: &str, target: &str) -> Option<f64> {
         let is_it = |one: &&Series| (one.label("layer"), one.label("target")) == (layer, target);
-        named::value(named::all(&self.0, "took").find(is_it)?)
+        named::value(self.answer.all("took").iter().find(is_it)?)
     }
 
     /// `certificate ends in 60 days`.
@@ -230,20 +198,28 @@ impl Supply {
 }
 
 impl Service {
-    pub(super) fn has_alert_about(&self, target: &str) -> bool {
-        let mut alerts = self.alerts.iter();
-        alerts.any(|alert| label(&alert.labels, "target") == target)
-    }
-
     pub(super) fn is_named_by(&self, alert: &Labels) -> bool {
-        let name = label(alert, "alertname");
         match &self.ups {
-            // An exporter for NUT may give its only UPS no name.
-            Some(ups) if ups.is_empty() => {
-                matches!(name, "MainsLost" | "UpsNotProtecting") || name.starts_with("UpsBattery")
+            Some(ups) => is_about(alert, Kind::Ups, ups),
+            None => {
+                let target = label(alert, "target");
+                is_about(alert, Kind::Network, "") || is_about(alert, Kind::Website, target)
             }
-            Some(ups) => label(alert, "ups") == ups,
-            None => NETWORK_ALERTS.contains(&name),
         }
+    }
+}
+
+/// Whether an alert is about this UPS or website, or about any layer of the network.
+pub(crate) fn is_about(alert: &Labels, kind: Kind, name: &str) -> bool {
+    let is_listed = kind.has_alert(label(alert, "alertname"));
+    match kind {
+        // An exporter for NUT may give its only UPS no name.
+        Kind::Ups => label(alert, "ups") == name && (is_listed || !name.is_empty()),
+        // Backups and the router have targets too, but on a host.
+        Kind::Website => {
+            alert.get("target").is_some_and(|target| target == name)
+                && !alert.contains_key("instance")
+        }
+        _ => is_listed,
     }
 }

@@ -1,51 +1,56 @@
-//! Makes the tiles of the wall page from the responses of Prometheus.
-//!
-//! A tile has the colour of the alerts about it; a pending one counts as a warning. It is green
-//! only if alerts can fire, all its numbers are there, and none of them is bad news.
+//! Makes the tiles of the wall page from the responses of Prometheus. A tile only shows its
+//! [verdict](crate::verdicts).
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
+use super::alerts;
 use super::basics::{self, Basics};
 use super::disks::{self, Disks};
 use super::figures::{self, Figures};
-use super::judge::{self, judge};
-use super::numbers::{QUERIES, Query};
+use super::named::{self, Named};
 use super::supply::{self, Service, Supply};
-pub use super::tile::Alert;
 use super::tile::Places;
-pub(crate) use super::tile::{Fact, Kind, State, Tile};
-use crate::facts::read_back as shares;
-use crate::facts::read_back::Share;
+pub(crate) use super::tile::{Alert, Kind, State, Tile};
+use crate::facts::read_back::{self, Share};
+use crate::verdicts::{self, judged};
 pub(crate) use gjallarhorn_daemon::api::prometheus::Series;
+
+/// The kinds of tile, and of the verdict that each shows.
+pub(crate) const JUDGED: [(Kind, verdicts::Kind); 5] = [
+    (Kind::Pool, verdicts::Kind::Pool),
+    (Kind::Cluster, verdicts::Kind::Cluster),
+    (Kind::Backup, verdicts::Kind::Backup),
+    (Kind::Coverage, verdicts::Kind::Coverage),
+    (Kind::Host, verdicts::Kind::Host),
+];
+const READ_BACK: &str = "read back";
 
 /// All queries, the alerts last.
 #[must_use]
 pub fn queries() -> Vec<String> {
-    QUERIES
-        .iter()
-        .map(Query::text)
+    let parts = judged::queries()
         .chain(figures::queries())
-        .chain([
-            disks::query(),
-            supply::query(),
-            shares::QUERY.to_owned(),
-            basics::query(),
-            judge::QUERY.to_owned(),
-        ])
-        .collect()
+        .chain(disks::queries())
+        .chain(supply::queries())
+        .chain(basics::queries())
+        .chain([(READ_BACK.to_owned(), named::fresh(read_back::QUERY))]);
+    let mut queries = named::queries(parts);
+    queries.push(alerts::QUERY.to_owned());
+    queries
 }
 
-/// What the tiles show besides their facts.
+/// What is shown besides the verdicts of the tiles.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Details {
-    pub(super) figures: Figures,
+pub(crate) struct Details {
+    pub(crate) figures: Figures,
     /// By host.
-    pub(super) shares: BTreeMap<String, Share>,
+    pub(crate) shares: BTreeMap<String, Share>,
     pub(super) basics: Basics,
-    pub(super) disks: Disks,
-    pub(super) supply: Supply,
+    pub(crate) disks: Disks,
+    pub(crate) supply: Supply,
     /// All alerts in Prometheus.
-    pub(super) alerts: Vec<Alert>,
+    pub(crate) alerts: Vec<Alert>,
     /// Whether alerts can fire.
     pub(super) has_rules: bool,
 }
@@ -60,80 +65,40 @@ impl Details {
     }
 
     pub(super) fn services(&self) -> Vec<Service> {
-        self.supply.services(&self.alerts, self.has_rules)
-    }
-
-    /// The state of a tile without its alerts.
-    fn state(&self, tile: &Tile) -> State {
-        let facts = tile.facts.iter().map(|(fact, value)| fact.state(*value));
-        let disks = self.disks.of_tile(tile).map(|disk| disk.verdict.state);
-        let mut best = self.figures.state(tile);
-        if !self.has_rules || !self.basics.unknown(tile).is_empty() {
-            best = best.max(State::Unknown);
-        }
-        facts.chain(disks).fold(best, State::max)
+        self.supply.services(&self.alerts)
     }
 }
 
-/// From the responses to [`queries`].
-pub(super) fn details(responses: &[Vec<Series>]) -> Details {
-    let response = |at| nth(responses, QUERIES.len() + at);
-    let [pools, clusters, backups, coverage] = [0, 1, 2, 3].map(response);
-    let [disks, supply, shares, basics, faults] = [4, 5, 6, 7, 8].map(response);
-    let alerts = judge::alerts(faults);
-    let has_rules = judge::has_rules(faults);
-    Details {
-        figures: Figures::of([pools, clusters, backups, coverage]),
-        shares: Share::of(shares),
-        basics: Basics::of(basics),
-        disks: Disks::of(disks, &alerts, has_rules),
-        supply: Supply(supply.to_vec()),
+/// The tiles, the worst first, and their details, from the responses to [`queries`].
+pub(crate) fn read(mut responses: Vec<Vec<Series>>) -> (Vec<Tile>, Details) {
+    let alerts = alerts::of(&responses.pop().unwrap_or_default());
+    let answer = Arc::new(Named::of(responses.into_iter().flatten()));
+    let details = Details {
+        figures: Figures::of(&answer),
+        shares: Share::of(answer.all(READ_BACK)),
+        basics: Basics::of(&answer),
+        disks: Disks::of(&answer),
+        supply: Supply::of(answer.clone()),
         alerts,
-        has_rules,
-    }
-}
+        has_rules: judged::is_proven(&answer),
+    };
 
-fn nth(responses: &[Vec<Series>], at: usize) -> &[Series] {
-    responses.get(at).map_or(&[], Vec::as_slice)
-}
+    let mut tiles = Places::new();
+    for (kind, subject) in JUDGED {
+        for (series, judged) in subject.all(&answer) {
+            // The items of a backup are one tile, and so are two ports of a host.
+            if let Some(place) = kind.place(&series.metric) {
+                let new = Tile::new((kind, place.clone()), judged);
+                let tile = tiles.entry((kind, place)).or_insert_with(|| new.clone());
+                if judged > tile.judged {
+                    *tile = new;
+                }
+            }
+        }
+    }
+    alerts::add(&mut tiles, &details.alerts, &details.services());
 
-/// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether alerts
-/// can fire: the Watchdog has passed through the recording rules. Without that no tile is green.
-#[must_use]
-pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
-    let mut tiles = BTreeMap::new();
-    for (query, series) in QUERIES.iter().zip(responses) {
-        series.iter().for_each(|one| add(&mut tiles, query, one));
-    }
-    let details = details(responses);
-    for tile in tiles.values_mut() {
-        tile.state = details.state(tile);
-    }
-    let alerts = nth(responses, queries().len() - 1);
-    judge(&mut tiles, alerts, &details.services());
     let mut tiles: Vec<Tile> = tiles.into_values().collect();
     tiles.sort_by_key(|tile| std::cmp::Reverse(tile.state));
-    (tiles, details.has_rules)
-}
-
-fn add(tiles: &mut Places, query: &Query, series: &Series) {
-    let (Some(place), Ok(value)) = (
-        query.kind.place(&series.metric),
-        series.value.1.parse::<f64>(),
-    ) else {
-        return;
-    };
-    let key = (query.kind, place);
-    let tile = tiles.entry(key.clone()).or_insert_with(|| Tile::empty(key));
-    let value = if value.is_finite() { value } else { f64::NAN };
-    // Two ports of one host are one tile, with the worse number.
-    let worse = if matches!(query.fact, Fact::Tolerated | Fact::DueIn) {
-        f64::min
-    } else {
-        f64::max
-    };
-    tile.facts
-        .entry(query.fact)
-        .and_modify(|old| *old = worse(*old, value))
-        .or_insert(value);
+    (tiles, details)
 }

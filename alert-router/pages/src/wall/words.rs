@@ -42,3 +42,12 @@ pub(super) fn counted(count: f64, what: &str) -> String {
     let ending = if (1.0..2.0).contains(&count) { "" } else { "s" };
     format!("{count:.0}\u{a0}{what}{ending}")
 }
+
+/// `full in 12 days`. The forecast ends at a year.
+pub(crate) fn full_in(days: u16) -> String {
+    match days {
+        365.. => "full in over a year".to_owned(),
+        ..=1 => "full in a day".to_owned(),
+        _ => format!("full in {days} days"),
+    }
+}

@@ -29,7 +29,7 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
     let muted = mutes.list().await;
     let mut gaps = gaps(overview(controls, &muted).await);
     let numbers = match controls.prometheus.as_ref() {
-        Some(prometheus) => Numbers::ask(prometheus.api()).await,
+        Some(prometheus) => Numbers::ask(prometheus).await,
         None => Ok(Numbers::default()),
     };
     let numbers = match numbers {
@@ -67,7 +67,7 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
         .max();
     let sees_all = gaps.is_empty()
         && unwatched < LONG_GAP
-        && numbers.is_complete()
+        && !numbers.lacks_data
         && rang.is_some()
         && !open.iter().any(Problem::is_unknown);
     let mut line = line(
@@ -76,10 +76,10 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
         sees_all,
         unwatched,
     );
-    if numbers.lacks_backup {
-        line.push_str(", a backup is missing");
+    if numbers.faults > 0 {
+        line = format!("{line}, {} to look at", numbers.faults);
     }
-    let is_proven = sees_all && !numbers.lacks_backup;
+    let is_proven = sees_all && numbers.faults == 0;
     let [from, to] = [now.0 - WEEK_MS, now.0].map(|at| formatted(at, "%-d %b"));
     let mut report = Report::new(&line, worst, is_proven, &format!("{from} to {to}"));
 
@@ -130,6 +130,8 @@ fn open_and_muted(open: &[Problem], muted: Listing, now: Timestamp) -> (Vec<Stri
 }
 
 fn add_numbers(report: &mut Report, numbers: Numbers) {
+    report.add("Without an alert", &numbers.others);
+    report.add("Changes", &numbers.changes);
     for (heading, mut lines) in [
         ("Pools", numbers.pools),
         ("Backups", numbers.backups),

@@ -53,6 +53,12 @@ fn no_disk_is_ok_while_zfs_or_smart_is_not_read() -> Result<()> {
 
 #[test]
 #[ignore = "needs Prometheus"]
+fn a_spare_is_not_ok_while_it_is_resilvered() -> Result<()> {
+    check(include_str!("situations/resilvering.txt"))
+}
+
+#[test]
+#[ignore = "needs Prometheus"]
 fn not_all_is_well_while_a_backup_has_never_run() -> Result<()> {
     check(include_str!("situations/without-alerts.txt"))
 }

@@ -1,8 +1,8 @@
-//! Gives the tiles the colours of the alerts that Prometheus has.
+//! The alerts that Prometheus has, as the reasons on the tiles.
 //!
-//! `ALERTS` lists those that fire, and the pending ones of other projects and of the rule files of
-//! 0.1.0. Later rule files keep an alert firing while its data is missing, and record the state of
-//! each fault, also of one that does not fire yet.
+//! `ALERTS` lists those that fire, and the pending ones of other projects and of the plain rules.
+//! Our rules keep an alert firing while its data is missing, and record the state of each fault, also
+//! of one that does not fire yet.
 
 use std::collections::BTreeMap;
 
@@ -11,19 +11,16 @@ use gjallarhorn_daemon::catalogue::LABEL;
 use gjallarhorn_engine::{Labels, Severity, Timestamp};
 use gjallarhorn_rules::custom::DEFAULT_SEVERITY;
 
-use super::numbers::KNOWN_FOR;
+use super::named;
 use super::supply::Service;
 use super::tile::{Alert, Kind, Places, State, Tile, label};
 use crate::runbooks;
+use crate::verdicts::judged::Judged;
 
-/// The three have different labels, so `or` keeps all series. Info alerts colour nothing, and there
-/// may be thousands about data without a backup. The state of the Watchdog proves that alerts can
-/// fire. The plain rules need no recording rule, so for them it is enough that they are loaded.
-pub(super) const QUERY: &str = "ALERTS{alertname!=\"BackupMissing\"} \
-    or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"} \
-    or gjallarhorn:alert:state{alertname=\"Watchdog\"} \
-    or label_replace(group by (alertname, severity) (ALERTS{alertname=\"Watchdog\"}), \"alert_state\", \"fault\", \"\", \"\") \
-    and on () prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}";
+/// These have different labels, so `or` keeps all series. Info alerts are no reasons, and there may
+/// be thousands about data without a backup. Those that a user has made infos hide their states.
+pub(super) const QUERY: &str = "ALERTS{severity!=\"info\"} or ALERTS{default_severity!=\"\"} \
+    or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"}";
 /// The most alerts that are kept for a tile.
 const MAX_ALERTS: usize = 20;
 /// The kinds of tile that an alert can be about, the most specific first.
@@ -52,84 +49,59 @@ struct Fault {
     has_no_data: bool,
     /// The severity with which it fires, if a setting has changed that.
     severity: Option<String>,
-    /// When it was last seen, and when Prometheus was asked, in seconds.
-    last_seen: Option<(f64, f64)>,
+    /// When it was last seen, in seconds.
+    last_seen: Option<f64>,
 }
 
-/// Whether alerts can fire: the Watchdog has passed through the recording rules.
-pub(super) fn has_rules(response: &[Series]) -> bool {
-    // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our
-    // rules.
-    let watchdog = || {
-        response.iter().filter(|alert| {
-            alert.label("alertname") == "Watchdog" && alert.label("severity") == "info"
-        })
-    };
-    watchdog().any(|alert| alert.label("alertstate") == "firing")
-        && watchdog().any(|alert| alert.label("alert_state") == "fault")
+/// The warnings and critical alerts in the response to [`QUERY`].
+pub(super) fn of(response: &[Series]) -> Vec<Alert> {
+    faults(response).into_iter().filter_map(alert).collect()
 }
 
-/// The alerts in the response to [`QUERY`]. An info has the state [`State::Ok`].
-pub(super) fn alerts(response: &[Series]) -> Vec<Alert> {
-    let alerts = faults(response).into_iter().filter_map(alert);
-    alerts.map(|(alert, _)| alert).collect()
-}
-
-/// Colours the tiles by the response to [`QUERY`], without the alerts that `services` show.
-pub(super) fn judge(tiles: &mut Places, response: &[Series], services: &[Service]) {
-    for (alert, no_data_since) in faults(response).into_iter().filter_map(alert) {
-        if alert.state == State::Ok || services.iter().any(|one| one.is_named_by(&alert.labels)) {
+/// Gives the tiles their alerts, without those that `services` show.
+pub(super) fn add(tiles: &mut Places, alerts: &[Alert], services: &[Service]) {
+    for alert in alerts {
+        if services.iter().any(|one| one.is_named_by(&alert.labels)) {
             continue;
         }
-        for key in keys(tiles, &alert) {
-            let tile = tiles.entry(key.clone()).or_insert_with(|| Tile::empty(key));
-            tile.state = tile.state.max(alert.state);
+        for key in keys(tiles, alert) {
+            let tile = tiles.entry(key.clone());
+            let tile = tile.or_insert_with(|| Tile::new(key, Judged::NO_DATA));
+            // It is about no thing with a verdict.
+            if tile.kind == Kind::Alert {
+                tile.state = tile.state.max(alert.state);
+            }
             if alert.state > State::Unknown && tile.alerts.len() < MAX_ALERTS {
                 tile.alerts.push(alert.clone());
             }
-            tile.no_data_since = tile.no_data_since.into_iter().chain(no_data_since).min();
+            let times = tile.no_data_since.into_iter().chain(alert.no_data_since);
+            tile.no_data_since = times.min();
         }
     }
 }
 
-/// The alert of a fault, and since when it has no data.
-fn alert((mut labels, fault): (Labels, Fault)) -> Option<(Alert, Option<Timestamp>)> {
+fn alert((mut labels, fault): (Labels, Fault)) -> Option<Alert> {
     labels.extend(fault.severity.map(|word| ("severity".to_owned(), word)));
     let state = match Severity::of(&labels) {
         _ if !(fault.fires || fault.is_pending || fault.has_no_data) => return None,
-        Severity::Info => State::Ok,
+        Severity::Info => return None,
         _ if fault.has_no_data => State::Unknown,
         Severity::Critical if fault.fires => State::Critical,
         _ => State::Warning,
     };
-    let mut no_data_since = None;
-    if fault.has_no_data
-        && let Some((seen, now)) = fault.last_seen
-    {
-        // A thing that was removed on purpose leaves the tiles as its numbers do. Its alert stays
-        // until a person closes it.
-        if now - seen > f64::from(KNOWN_FOR) {
-            return None;
-        }
-        if seen.is_finite() {
-            no_data_since = Some(Timestamp((seen * 1000.0) as i64));
-        }
-    }
-    let alert = Alert {
+    let last_seen = fault.last_seen.filter(|_| fault.has_no_data);
+    Some(Alert {
         labels,
         state,
         is_pending: !fault.fires,
-    };
-    Some((alert, no_data_since))
+        no_data_since: last_seen.map(|seen| Timestamp((seen * 1000.0) as i64)),
+    })
 }
 
 fn faults(response: &[Series]) -> BTreeMap<Labels, Fault> {
     let mut faults: BTreeMap<Labels, Fault> = BTreeMap::new();
-    for Series {
-        metric,
-        value: (now, value),
-    } in response
-    {
+    for series in response {
+        let metric = &series.metric;
         let mut labels = metric.clone();
         labels.retain(|name, _| !BOOKKEEPING.contains(&name.as_str()));
         // The recorded series have the shipped severity.
@@ -147,7 +119,7 @@ fn faults(response: &[Series]) -> BTreeMap<Labels, Fault> {
             Some("pending" | "fault") => fault.is_pending = true,
             Some("no_data") => fault.has_no_data = true,
             Some(_) => {}
-            None => fault.last_seen = value.parse().ok().map(|seen| (seen, *now)),
+            None => fault.last_seen = named::value(series),
         }
     }
     faults
@@ -175,8 +147,8 @@ fn keys(tiles: &Places, alert: &Alert) -> Vec<(Kind, (String, String))> {
     if labels.contains_key("cluster") && tiles.contains_key(&node) && !keys.contains(&node) {
         keys.push(node);
     }
-    if keys.is_empty() && !alert.is_pending && runbooks::path(label(labels, "alertname")).is_some()
-    {
+    let is_ours = runbooks::path(label(labels, "alertname")).is_some();
+    if keys.is_empty() && !alert.is_pending && is_ours {
         keys.extend(place(Kind::Alert));
     }
     keys
