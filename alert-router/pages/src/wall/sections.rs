@@ -26,6 +26,8 @@ const MOST_LISTED: usize = 500;
 pub(super) struct List {
     pub(super) title: &'static str,
     pub(super) rows: Vec<Row>,
+    /// Whether its rows name their hosts.
+    pub(super) has_hosts: bool,
 }
 
 pub(super) struct Section {
@@ -60,8 +62,18 @@ pub(super) fn list(class: &str, all: &[Tile], row: impl Fn(&Tile) -> Row) -> Opt
     let (_, title, kinds) = sections.find(|(own, ..)| *own == class)?;
     let mut tiles = Vec::from_iter(all.iter().filter(|tile| kinds.contains(&tile.kind)));
     tiles.sort_by_cached_key(|&tile| (Reverse(tile.state), place(tile)));
-    let rows = tiles.into_iter().take(MOST_LISTED).map(row).collect();
-    Some(List { title, rows })
+    let rows: Vec<Row> = tiles.into_iter().take(MOST_LISTED).map(row).collect();
+    Some(List {
+        title,
+        has_hosts: has_hosts(kinds, &rows),
+        rows,
+    })
+}
+
+/// A pool is on its host. The host of a backup only watches it, and tells two apart.
+fn has_hosts(kinds: &[Kind], rows: &[Row]) -> bool {
+    let hosts: BTreeSet<&str> = rows.iter().map(|row| row.host.as_str()).collect();
+    hosts.len() > 1 || kinds.contains(&Kind::Pool) || kinds.contains(&Kind::Alert)
 }
 
 /// The sections that have tiles, by column. Those of `all` that are not in `tiles` are counted.
@@ -73,10 +85,7 @@ pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>, all: &[Tile]) -> Vec<Vec<Sec
         for (class, title, kinds) in layout {
             let own = tiles.iter().filter(|(tile, _)| kinds.contains(&tile.kind));
             let rows: Vec<Row> = own.map(|(_, row)| row.clone()).collect();
-            let hosts: BTreeSet<&str> = rows.iter().map(|row| row.host.as_str()).collect();
-            // A pool is on its host. The host of a backup only watches it, and tells two apart.
-            let has_hosts =
-                hosts.len() > 1 || kinds.contains(&Kind::Pool) || kinds.contains(&Kind::Alert);
+            let has_hosts = has_hosts(kinds, &rows);
             let count = all.iter().filter(|tile| kinds.contains(&tile.kind)).count();
             if count > 0 {
                 column.push(Section {

@@ -91,7 +91,10 @@ pub(super) fn render(
     };
     let rows = rows(&view.tiles, details, &reasons);
     let supply = supply(details, &reasons);
-    let sheet = opened.and_then(|id| sheet(id, &view.tiles, details, &reasons));
+    let mut sheet = opened.and_then(|id| sheet(id, &view.tiles, details, &reasons));
+    if let Some(sheet) = &mut sheet {
+        sheet.order_reasons(&problems);
+    }
     let all: Vec<&Row> = rows.iter().map(|(_, row)| row).chain(&supply).collect();
     let others = others(&problems, &all);
     let columns = sections::columns(rows, &view.tiles);

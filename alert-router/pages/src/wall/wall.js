@@ -1,5 +1,5 @@
 // The frame of the other pages brings the display back here, and starts its time anew.
-sessionStorage.removeItem("touched");
+addEventListener("pageshow", () => sessionStorage.removeItem("touched"));
 const now = document.getElementById("now");
 const clock = document.querySelector("time");
 // Times in milliseconds since the page was loaded. They do not jump when the clock of a Raspberry Pi is set.

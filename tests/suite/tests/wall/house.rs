@@ -1,13 +1,18 @@
 //! The series and alerts of a house with two pools, a cluster, four backups, a UPS and websites.
+//! The large one has four pools, 24 disks in the first, twelve backups, and three faults.
 
 use std::fmt::Write as _;
+use std::time::Duration;
 
 use anyhow::Result;
 use gjallarhorn_rig::chain::Prometheus;
 use gjallarhorn_rig::wait::unix_now;
 use serde_json::{Value, json};
 
-const BACKUPS: [&str; 4] = ["velero", "photos", "replica", "offsite"];
+const BACKUPS: &str =
+    "velero photos replica offsite mail music films notes laptop phone paperless databases";
+/// The disk that the pool of the large house has lost.
+const LOST: u64 = 22;
 /// The proof that alerts can fire.
 pub(super) const WATCHDOG: [&str; 2] = [
     r#"ALERTS{alertname="Watchdog",alertstate="firing",severity="info"} 1"#,
@@ -22,6 +27,7 @@ pub(super) struct House {
     pub(super) alerts: usize,
     /// What every name begins with.
     pub(super) prefix: &'static str,
+    pub(super) is_large: bool,
 }
 
 impl House {
@@ -44,6 +50,9 @@ impl House {
                 "Replace it: `sudo zpool replace tank 5629148815983674935 /dev/disk/by-id/NEW`.";
             json!({"status": "firing", "labels": labels, "annotations": {"summary": summary, "action": action}})
         };
+        if self.is_large {
+            return self.three_faults();
+        }
         let mut all = vec![
             alert(
                 "ZfsRedundancyExhausted",
@@ -85,6 +94,44 @@ impl House {
         }
         all.truncate(self.alerts);
         all
+    }
+
+    /// All are warnings, and the oldest is the worst.
+    fn three_faults(&self) -> Vec<Value> {
+        let (odin, last) = (self.host(0), self.host(self.hosts - 1));
+        let pool = format!("{}tank", self.prefix);
+        let faults = [
+            (
+                json!({"alertname": "ZfsPoolDegraded", "instance": odin, "pool": pool}),
+                format!(
+                    "{odin}: pool {pool} lost a disk (bay {LOST}, serial …00{LOST}), can lose 1 more. Check its cable, or replace it"
+                ),
+            ),
+            (
+                json!({"alertname": "SmartErrorsGrowing", "instance": odin, "pool": pool, "serial": "WD-0005"}),
+                format!("{odin}: bay 5, serial …0005 has 24 bad sectors. Plan a new disk"),
+            ),
+            (
+                json!({"alertname": "ExporterDown", "instance": last, "job": "gjallarhorn-exporter"}),
+                format!("{last}: the exporter does not answer. Is the host on?"),
+            ),
+        ];
+        let alert = |(index, (mut labels, summary)): (usize, (Value, String))| {
+            labels["severity"] = json!("warning");
+            let name = labels["alertname"].as_str().unwrap_or_default();
+            let annotations = json!({
+                "summary": summary,
+                "action": "Look at it: `sudo journalctl --unit gjallarhorn-exporter --since today`.",
+                "runbook_url": format!("/runbooks/{name}"),
+            });
+            let start = jiff::Timestamp::UNIX_EPOCH
+                + Duration::from_secs(unix_now() - 3000 + 600 * index as u64);
+            json!({
+                "status": "firing", "labels": labels, "annotations": annotations,
+                "startsAt": start.to_string(), "generatorURL": "https://prometheus.example.org/graph",
+            })
+        };
+        faults.into_iter().enumerate().map(alert).collect()
     }
 
     pub(super) fn prometheus(&self) -> Result<Prometheus> {
@@ -129,7 +176,11 @@ impl House {
             ));
         };
         for host in 0..self.hosts {
-            add(host, "up", "", 1);
+            let is_down = self.is_large && host + 1 == self.hosts;
+            add(host, "up", "", u64::from(!is_down));
+            if is_down {
+                continue;
+            }
             add(host, "host_cpu_temperature_celsius", "", 52);
             add(host, "host_load", "", 2);
             add(host, "host_memory_size_bytes", "", 100);
@@ -149,10 +200,29 @@ impl House {
     }
 
     fn pools(&self, add: Add, now: u64) {
-        for (name, bays, tolerated) in [("tank", 4..12, 2), ("usb", 12..13, 0)] {
+        let mut pools = vec![("tank", 4..12, 2), ("usb", 12..13, 0)];
+        if self.is_large {
+            pools = vec![
+                ("tank", 1..25, 2),
+                ("usb", 25..26, 0),
+                ("fast", 26..28, 1),
+                ("boot", 28..30, 1),
+            ];
+        }
+        for (name, bays, tolerated) in pools {
             let pool = format!(",pool=\"{}{name}\"", self.prefix);
-            add("zfs_pool_state", &format!("{pool},state=\"online\""), 1);
-            add("zfs_pool_redundancy_remaining", &pool, tolerated);
+            let lost = u64::from(bays.contains(&LOST));
+            add(
+                "zfs_pool_state",
+                &format!("{pool},state=\"online\""),
+                1 - lost,
+            );
+            add(
+                "zfs_pool_state",
+                &format!("{pool},state=\"degraded\""),
+                lost,
+            );
+            add("zfs_pool_redundancy_remaining", &pool, tolerated - lost);
             add("zfs_pool_redundancy_designed", &pool, tolerated);
             add("zfs_pool_usable_bytes", &pool, 24 << 40);
             add("zfs_pool_available_bytes", &pool, 9 << 40);
@@ -175,7 +245,8 @@ impl House {
             &format!("{vdev},disk=\"a\",class=\"normal\""),
             1,
         );
-        add("zfs_vdev_state", &format!("{vdev},state=\"online\""), 1);
+        let state = if bay == LOST { "faulted" } else { "online" };
+        add("zfs_vdev_state", &format!("{vdev},state=\"{state}\""), 1);
         add("zfs_disk_info", &format!("{vdev}{names},bay=\"{bay}\""), 1);
         add("smart_disk_info", &names, 1);
         add("smart_disk_failing", &serial, 0);
@@ -209,7 +280,7 @@ impl House {
 
     fn backups(&self, add: Add, now: u64) {
         let Self { prefix, .. } = self;
-        for name in BACKUPS {
+        for name in BACKUPS.split(' ').take(if self.is_large { 12 } else { 4 }) {
             let backup = format!(",target=\"{prefix}{name}\"");
             add("backup_last_success_timestamp_seconds", &backup, now - 2400);
             add("backup_last_attempt_timestamp_seconds", &backup, now - 2400);

@@ -31,7 +31,7 @@ function* faults(frame) {
   if (all.length < (sheet ? 10 : 20)) yield "the page is almost empty";
   if (page.documentElement.scrollWidth > frame.width) yield "it scrolls sideways";
   for (const [number, { node, box }] of all.entries()) {
-    const around = (node.parentElement.closest("section, details, .notes p, table, header") ?? page.body).getBoundingClientRect();
+    const around = (node.parentElement.closest("section, details, .notes p, table, header, .list") ?? page.body).getBoundingClientRect();
     if (box.left < around.left || box.right > around.right || box.bottom > around.bottom + 1) yield `cut off: ${node.data}`;
     if (parseFloat(frame.contentWindow.getComputedStyle(node.parentElement).fontSize) < 13) yield `too small: ${node.data}`;
     for (const other of all.slice(number + 1)) if (other.node !== node && overlap(box, other.box)) yield `${node.data} overlaps ${other.node.data}`;

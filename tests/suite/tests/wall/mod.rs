@@ -13,6 +13,7 @@ use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
 use serde_json::json;
 
+mod bad_day;
 mod house;
 
 use house::House;
@@ -53,13 +54,8 @@ fn router(prometheus: &Prometheus, phone: &Peer) -> Result<Router> {
     Router::prepare(&wiring.to_discord(phone))
 }
 
-/// The page of a router that has got the alerts of the house and asks its Prometheus, and that page
-/// with each of [`SHEETS`] opened.
-fn pages(house: &House) -> Result<(String, Vec<String>)> {
-    let prometheus = house.prometheus()?;
-    let phone = Peer::start(Limits::documented())?;
-    let mut router = router(&prometheus, &phone)?;
-    router.start()?;
+/// Sends the alerts of the house, and returns the wall once it has its tiles.
+fn announce(house: &House, router: &Router) -> Result<String> {
     let watchdog =
         json!({"status": "firing", "labels": {"alertname": "Watchdog", "severity": "info"}});
     for (number, alert) in house.alerts().iter().chain([&watchdog]).enumerate() {
@@ -72,6 +68,17 @@ fn pages(house: &House) -> Result<(String, Vec<String>)> {
         page.contains("<b>power</b>").then_some(())
     });
     seen.with_context(|| page.clone())?;
+    Ok(page)
+}
+
+/// The page of a router that has got the alerts of the house and asks its Prometheus, and that page
+/// with each of [`SHEETS`] opened.
+fn pages(house: &House) -> Result<(String, Vec<String>)> {
+    let prometheus = house.prometheus()?;
+    let phone = Peer::start(Limits::documented())?;
+    let mut router = router(&prometheus, &phone)?;
+    router.start()?;
+    let page = announce(house, &router)?;
     // Two pools, a cluster, four backups and their coverage, power and internet. No pod is a host.
     let tiles: Vec<&str> = page.split("<div class=\"tile ").skip(1).collect();
     ensure!(tiles.len() == house.hosts + 10, "{page}");
@@ -100,6 +107,7 @@ fn frames(house: &House, on_small_screen: &str) -> Result<Vec<String>> {
         hosts,
         alerts,
         prefix,
+        ..
     } = *house;
     let mut pages = vec![("", &page)];
     if (hosts, alerts) == (6, 5) {
@@ -142,6 +150,7 @@ fn the_house_is_in_sight_and_nothing_overlaps() -> Result<()> {
             hosts,
             alerts,
             prefix,
+            is_large: false,
         };
         all.extend(frames(&house, on_small_screen)?);
     }
@@ -176,6 +185,7 @@ fn behind_a_password_a_tap_opens_each_tile_and_it_closes_by_itself() -> Result<(
         hosts: 6,
         alerts: 0,
         prefix: "",
+        is_large: false,
     };
     let prometheus = house.prometheus()?;
     let phone = Peer::start(Limits::documented())?;
@@ -221,6 +231,7 @@ fn a_backup_that_has_never_run_is_not_green() -> Result<()> {
         let labels = format!("instance=\"odin\",target=\"{target}\"");
         writeln!(text, "backup_{metric}{{{labels}}} {value} {now}")?;
     }
+    writeln!(text, "up{{instance=\"odin\"}} 1 {now}")?;
     for line in house::WATCHDOG {
         writeln!(text, "{line} {now}")?;
     }
@@ -238,7 +249,7 @@ fn a_backup_that_has_never_run_is_not_green() -> Result<()> {
         ("ok", ">by hand<"),
         ("warning", ">none yet<"),
         ("unknown", ">paused<"),
-        ("unknown", ">unknown<"),
+        ("unknown", ">no data<"),
     ];
     assert_eq!(tiles.len(), expected.len(), "{page}");
     for (tile, (state, words)) in tiles.iter().zip(expected) {
