@@ -157,9 +157,11 @@ impl Group {
         self.period.recorded_revision = self.revision;
 
         let end = self.end_of_alerts().filter(|_| !self.open);
+        // A second Alertmanager has repeated the firing, and now repeats its end.
         if let Some(earlier) = self.period.earlier
-            && end.is_some_and(|end| Some(end) <= earlier.ended_at)
-            && self.alerts_of_episode().all(|alert| self.is_return(alert))
+            && end.is_some()
+            && end <= earlier.ended_at
+            && end < self.period.latest.started_at
         {
             news.push(EpisodeNews::LateCopy {
                 group: id.clone(),

@@ -109,7 +109,7 @@ impl Episode {
     /// Whether these facts are about it. A migrated row has no key until the engine names one.
     fn is_meant_by(&self, facts: &EpisodeFacts) -> bool {
         let is_open_without_key = self.key == 0 && self.ended_ms.is_none();
-        self.number == facts.number && (self.key == facts.key || is_open_without_key)
+        is_open_without_key || (self.number, self.key) == (facts.number, facts.key)
     }
 }
 
@@ -174,6 +174,7 @@ fn write_facts(
     };
 
     episode.key = facts.key;
+    episode.number = facts.number;
     episode.last_seq = seq;
     episode.text.clone_from(&facts.text);
     episode.severity = episode.severity.max(facts.severity);
@@ -256,7 +257,7 @@ fn save(to: &Connection, episode: &Episode) -> rusqlite::Result<()> {
     let sql = "INSERT INTO episode VALUES(NULLIF(:id, 0), :group, :number, :key, :seq, :last_seq, :heard,
             :started, :ended, :standing, :unknown, :severity, :maintenance, :text, :alerts, :subjects,
             :hosts, :ailing, :ailing_ms, NULL, NULL)
-        ON CONFLICT(id) DO UPDATE SET key = :key, last_seq = :last_seq, started_ms = :started,
+        ON CONFLICT(id) DO UPDATE SET number = :number, key = :key, last_seq = :last_seq, started_ms = :started,
             ended_ms = :ended, standing = :standing, unknown_ms = :unknown, severity = :severity,
             text = :text, alerts = :alerts, subjects = :subjects, hosts = :hosts, ailing = :ailing,
             ailing_ms = :ailing_ms";

@@ -8,7 +8,8 @@ use std::{fs, io};
 use gjallarhorn_engine::CHECKPOINT_VERSION;
 use gjallarhorn_service::whole_file::{Access, Draft};
 use rusqlite::config::DbConfig;
-use rusqlite::{Connection, OpenFlags, Transaction};
+use rusqlite::{Connection, ErrorCode, OpenFlags, Transaction};
+use tracing::warn;
 
 use super::FILE;
 use super::entry::{Entry, sign};
@@ -316,16 +317,25 @@ fn applied(connection: &Connection) -> Result<usize, JournalError> {
 fn migrate(connection: &mut Connection) -> Result<(), JournalError> {
     let done = applied(connection)?;
     for (index, sql) in MIGRATIONS.iter().enumerate().skip(done) {
-        let transaction = connection.transaction()?;
+        let version = i64::try_from(index + 1).unwrap_or(i64::MAX);
+        let mut transaction = connection.transaction()?;
         transaction.execute_batch(sql)?;
-        if *sql == episode::TABLES {
-            old_journals::episodes::fill(&transaction)?;
+
+        if *sql == episode::TABLES
+            && let Err(failure) = old_journals::episodes::fill(&transaction)
+        {
+            // Damage in the ledger must not cost the alerts that wait.
+            let is_damage = |code| code == ErrorCode::DatabaseCorrupt;
+            if !failure.sqlite_error_code().is_none_or(is_damage) {
+                return Err(failure.into());
+            }
+            warn!(reason = %failure, "the old history is damaged, and is left out");
+            transaction.rollback()?;
+            transaction = connection.transaction()?;
+            transaction.execute_batch(sql)?;
         }
-        transaction.pragma_update(
-            None,
-            "user_version",
-            i64::try_from(index + 1).unwrap_or(i64::MAX),
-        )?;
+
+        transaction.pragma_update(None, "user_version", version)?;
         transaction.commit()?;
     }
     if done < MIGRATIONS.len() {

@@ -373,4 +373,6 @@ fn object(row: &Row<'_>) -> rusqlite::Result<Value> {
 }
 
 #[cfg(test)]
+mod stories;
+#[cfg(test)]
 mod tests;

@@ -1,0 +1,417 @@
+//! What the history says after a story that an engine has lived through, with a clock set by hand.
+
+use std::collections::BTreeMap;
+
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{
+    DeliveryId, Engine, GroupId, Limits, Next, Outcome, Policy, Severity, Standing, Suppression,
+    Target, TargetName, Timestamp, parse,
+};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use super::episodes::{Episode, Episodes, Filter};
+use crate::journal::retention::Keep;
+use crate::journal::{Entry, Store, rows};
+use crate::time::rfc3339;
+
+const MINUTE: i64 = 60_000;
+const DAY: i64 = 24 * 60;
+
+/// The time of a minute of the story.
+fn at(minute: i64) -> i64 {
+    1_795_486_200_000 + minute * MINUTE
+}
+
+struct Story {
+    engine: Engine,
+    now: i64,
+    seq: u64,
+    rows: Vec<Entry>,
+    directory: TempDir,
+}
+
+impl Story {
+    fn new() -> Story {
+        let policy = Policy {
+            targets: BTreeMap::from([(phone(), Target::default())]),
+            ..Policy::default()
+        };
+        let mut story = Story {
+            engine: Engine::new(policy),
+            now: at(-DAY),
+            seq: 0,
+            rows: Vec::new(),
+            directory: TempDir::new().expect("a directory"),
+        };
+        story.apply(&story.engine.event_for_policy());
+        story
+    }
+
+    fn apply(&mut self, event: &Event) {
+        self.seq += 1;
+        let rows = rows::apply_event(&mut self.engine, self.seq, Timestamp(self.now), event);
+        self.rows.extend(rows);
+    }
+
+    fn hear(&mut self, minute: i64, alert: &Value) {
+        self.now = at(minute);
+        let group = &alert["fingerprint"];
+        let body = json!({"groupKey": group, "status": alert["status"], "alerts": [alert]});
+        let webhook = parse(body.to_string().as_bytes(), &Limits::default()).expect("parses");
+        self.apply(&Event::Received {
+            source: "am".into(),
+            delivery: DeliveryId(self.seq.to_string()),
+            webhook: Box::new(webhook),
+        });
+    }
+
+    /// Answers every message until a minute.
+    fn send_until(&mut self, minute: i64, outcome: &Outcome) {
+        loop {
+            match self.engine.next(&phone(), Timestamp(self.now)) {
+                Next::Notification(notification) => {
+                    let (attempt, outcome) = (notification.attempt.clone(), outcome.clone());
+                    self.apply(&Event::Started { notification });
+                    self.apply(&Event::Answered { attempt, outcome });
+                }
+                Next::WaitUntil(next) if next.0 <= at(minute) => self.now = next.0,
+                _ => break,
+            }
+        }
+        self.now = at(minute);
+    }
+
+    fn deliver_until(&mut self, minute: i64) {
+        let delivered = Outcome::Delivered {
+            remote_id: Some(self.seq.to_string()),
+            link: None,
+        };
+        self.send_until(minute, &delivered);
+    }
+
+    fn tick(&mut self, minute: i64) {
+        self.now = at(minute);
+        self.apply(&Event::Clock);
+    }
+
+    fn store(&self) -> Store {
+        Store::open(self.directory.path()).expect("opens")
+    }
+
+    /// All rows are written at each call, as when the answer to a commit was lost.
+    fn ledger(&self) -> Episodes {
+        self.store().commit(&self.rows).expect("commits");
+        Episodes::open(self.directory.path()).expect("opens")
+    }
+
+    /// The oldest first.
+    fn episodes(&self) -> Vec<Episode> {
+        let mut episodes = self.ledger().since(0, 1000).expect("reads");
+        episodes.reverse();
+        episodes
+    }
+
+    /// The minutes of the start and the end of each episode.
+    fn times(&self) -> Vec<(i64, Option<i64>)> {
+        let minute = |at_ms: i64| (at_ms - at(0)) / MINUTE;
+        let episodes = self.episodes().into_iter();
+        Vec::from_iter(episodes.map(|one| (minute(one.started_ms), one.ended_ms.map(minute))))
+    }
+
+    fn group(&self) -> GroupId {
+        GroupId(self.episodes().remove(0).group)
+    }
+
+    fn messages(&self) -> Vec<String> {
+        let messages = self.ledger().messages(&self.episodes()[0]).expect("reads");
+        messages.into_iter().map(|step| step.text).collect()
+    }
+
+    /// Each with its host, and its minutes.
+    fn troubles(&self) -> Vec<(String, i64, i64)> {
+        let minute = |at_ms: i64| ((at_ms - at(0)) / MINUTE).min(999 * DAY);
+        let troubles = self.ledger().troubles(0).expect("reads").into_iter();
+        Vec::from_iter(troubles.map(|one| (one.host, minute(one.from_ms), minute(one.until_ms))))
+    }
+}
+
+fn phone() -> TargetName {
+    TargetName("phone".into())
+}
+
+/// An alert that began at one minute, with what Prometheus found at another.
+fn alert(host: &str, start: i64, found: &str, evaluated: i64) -> Value {
+    let second = at(evaluated) / 1000;
+    json!({
+        "status": "firing", "startsAt": rfc3339(at(start)), "fingerprint": host,
+        "labels": {"alertname": "PoolLost", "severity": "critical", "instance": host},
+        "annotations": {
+            "summary": format!("{host}: pool tank is lost"),
+            "evidence": format!("{found} {second} {second} {host}"),
+        },
+    })
+}
+
+fn fires(start: i64, evaluated: i64) -> Value {
+    alert("Odin.lan:9100", start, "fault", evaluated)
+}
+
+fn ends(start: i64, end: i64) -> Value {
+    let mut alert = fires(start, end);
+    alert["status"] = json!("resolved");
+    alert["endsAt"] = json!(rfc3339(at(end)));
+    alert
+}
+
+#[test]
+fn a_dead_voter_is_the_host_for_as_long_as_it_is_down() {
+    let voter = |node: &str, minute: i64| {
+        let mut alert = fires(0, minute);
+        alert["labels"] = json!({"alertname": "Voter", "severity": "critical", "cluster": "home"});
+        alert["annotations"]["summary"] = json!(format!("home: voter {node} is down"));
+        alert["annotations"]["nodes"] = json!(node);
+        alert
+    };
+    let mut story = Story::new();
+    story.hear(1, &voter("pi-1", 1));
+    story.hear(30, &voter("pi-10", 30));
+
+    let episodes = story.episodes();
+    assert_eq!(episodes.len(), 1);
+    assert_eq!(episodes[0].text, "home: voter pi-10 is down");
+    assert_eq!(Vec::from_iter(&episodes[0].hosts), ["pi-1", "pi-10"]);
+    let expected = [("pi-1".into(), 0, 30), ("pi-10".into(), 30, 999 * DAY)];
+    assert_eq!(story.troubles(), expected);
+}
+
+#[test]
+fn the_filter_of_a_host_does_not_take_a_longer_name() {
+    let mut story = Story::new();
+    for host in ["pi-1", "pi-10"] {
+        story.hear(0, &alert(host, 0, "fault", 0));
+    }
+
+    let filter = Filter {
+        host: Some("pi-1".into()),
+        ..Filter::default()
+    };
+    let (found, _) = story.ledger().search(None, 30, &filter).expect("reads");
+    let texts = Vec::from_iter(found.iter().map(|episode| &episode.text));
+    assert_eq!(texts, ["pi-1: pool tank is lost"]);
+}
+
+#[test]
+fn an_outage_of_discord_is_one_line_before_the_delivery_and_the_end() {
+    let outage = Outcome::Retry {
+        after: None,
+        reason: "Discord 503".into(),
+    };
+    let mut story = Story::new();
+    story.hear(0, &fires(0, 0));
+    story.send_until(20, &outage);
+    let is_attempt = |row: &&Entry| matches!(row, Entry::Started(_));
+    let failures = story.rows.iter().filter(is_attempt).count();
+    assert_eq!(story.episodes()[0].first_rang_ms, None);
+
+    story.deliver_until(25);
+    story.hear(30, &ends(0, 30));
+    story.deliver_until(40);
+
+    let messages = story.messages();
+    let failed = format!("phone: new message, failed {failures} times until ");
+    assert!(
+        failures > 20 && messages[0].starts_with(&failed),
+        "{messages:?}"
+    );
+    assert_eq!(
+        messages[1..],
+        ["phone: new message", "phone: new message: it is over"]
+    );
+    let rang_ms = story.episodes()[0].first_rang_ms.expect("has rung");
+    assert!((at(20)..at(22)).contains(&rang_ms));
+
+    let told = super::explain(story.directory.path(), "PoolLost").expect("reads");
+    let told = told.expect("is known");
+    assert_eq!(told.matches("Discord 503").count(), 1, "{told}");
+    assert!(told.contains("it has ended, attempt"), "{told}");
+}
+
+#[test]
+fn of_many_reminders_the_newest_and_the_end_stay() {
+    let mut story = Story::new();
+    for day in 0..40 {
+        story.hear(day * DAY, &fires(0, day * DAY));
+        story.deliver_until(day * DAY + 5);
+    }
+    story.hear(40 * DAY, &ends(0, 40 * DAY));
+    story.deliver_until(40 * DAY + 5);
+
+    let messages = story.messages();
+    assert_eq!(messages[0], "11 earlier messages");
+    assert_eq!(
+        messages[29..],
+        ["phone: reminder", "phone: new message: it is over"]
+    );
+    assert!(story.episodes()[0].has_rung_since(at(39 * DAY)));
+}
+
+#[test]
+fn after_an_outage_of_the_router_the_times_are_those_of_the_fault() {
+    let mut story = Story::new();
+    story.hear(3, &fires(0, 3));
+    story.deliver_until(5);
+    story.hear(20, &ends(0, 10));
+    story.deliver_until(25);
+    assert_eq!(story.times(), [(0, Some(10))]);
+
+    // The engine has forgotten its alerts by now.
+    let page = story.engine.details(&story.group()).expect("is known");
+    assert!(page.alerts.is_empty());
+    assert_eq!(
+        (page.since.0, page.ended_at),
+        (at(0), Some(Timestamp(at(10))))
+    );
+
+    // This one has begun and ended while the router was away.
+    story.hear(90, &ends(60, 70));
+    assert_eq!(story.times(), [(0, Some(10)), (60, Some(70))]);
+}
+
+#[test]
+fn an_episode_keeps_its_end_when_a_silence_is_undone() {
+    // Prometheus may or may not give the second loss a start of its own.
+    for (second_start, shown) in [(15, 15), (0, 18)] {
+        let mut story = Story::new();
+        story.hear(0, &fires(0, 0));
+        story.deliver_until(1);
+        story.apply(&Event::Suppressed {
+            group: story.group(),
+            suppression: Some(Suppression::Silenced(Timestamp(at(7 * DAY)))),
+        });
+        story.hear(10, &ends(0, 10));
+        story.hear(18, &fires(second_start, 18));
+
+        assert_eq!(story.times(), [(0, Some(10)), (shown, None)]);
+        let episodes = story.episodes();
+        assert_eq!(episodes[0].number, episodes[1].number, "one message");
+        assert_eq!(story.engine.firing_groups()[0].since.0, at(shown));
+        let page = story.engine.details(&story.group()).expect("is known");
+        assert_eq!(page.since.0, at(shown));
+
+        story.hear(30, &ends(second_start, 30));
+        assert_eq!(story.times(), [(0, Some(10)), (shown, Some(30))]);
+    }
+}
+
+#[test]
+fn a_late_copy_of_a_second_alertmanager_leaves_no_episode() {
+    let plain = |mut alert: Value| {
+        alert["annotations"]["evidence"] = json!("");
+        alert
+    };
+    let mut story = Story::new();
+    story.hear(0, &plain(fires(0, 0)));
+    story.deliver_until(1);
+    story.hear(10, &plain(ends(0, 10)));
+    story.deliver_until(11);
+    story.hear(12, &plain(fires(0, 0)));
+    assert_eq!(story.times(), [(0, Some(10)), (12, None)]);
+
+    story.hear(13, &plain(ends(0, 10)));
+    assert_eq!(story.times(), [(0, Some(10))]);
+    let page = story.engine.details(&story.group()).expect("is known");
+    assert_eq!(
+        (page.since.0, page.ended_at),
+        (at(0), Some(Timestamp(at(10))))
+    );
+}
+
+#[test]
+fn an_alert_that_a_person_has_closed_is_not_called_over() {
+    let mut story = Story::new();
+    story.hear(0, &fires(0, 0));
+    story.deliver_until(1);
+    let mut unseen = fires(0, 20);
+    let seconds = [at(20) / 1000, at(1) / 1000];
+    unseen["annotations"]["evidence"] =
+        json!(format!("no_data {} {} odin", seconds[0], seconds[1]));
+    story.hear(20, &unseen);
+    let episode = story.episodes().remove(0);
+    assert_eq!(
+        (episode.standing, episode.unknown_ms),
+        (Standing::Unknown, Some(at(1)))
+    );
+
+    story.apply(&Event::Removed {
+        group: story.group(),
+    });
+    story.deliver_until(30);
+
+    assert_eq!(story.episodes()[0].standing, Standing::Removed);
+    assert_eq!(story.messages()[1..], ["phone: new message: it has ended"]);
+}
+
+#[test]
+fn an_alert_without_news_for_days_has_ended_without_health() {
+    let mut story = Story::new();
+    let mut plain = fires(0, 0);
+    plain["annotations"]["evidence"] = json!("");
+    story.hear(0, &plain);
+    story.deliver_until(1);
+    story.tick(30 * DAY);
+
+    assert_eq!(story.times(), [(0, Some(30 * DAY))]);
+    assert_eq!(story.episodes()[0].standing, Standing::NoLongerReported);
+}
+
+#[test]
+fn the_faults_of_a_host_are_joined_unless_a_day_fits_between_them() {
+    let mut story = Story::new();
+    for start in [0, 600, 1200, 3000] {
+        story.hear(start, &fires(start, start));
+        story.deliver_until(start + 1);
+        story.hear(start + 10, &ends(start, start + 10));
+        story.deliver_until(start + 20);
+    }
+
+    assert_eq!(story.episodes().len(), 4);
+    let expected = [("odin".into(), 0, 1210), ("odin".into(), 3000, 3010)];
+    assert_eq!(story.troubles(), expected);
+}
+
+#[test]
+fn retention_keeps_an_episode_that_goes_on_or_has_ended_lately() {
+    let mut story = Story::new();
+    let of = |host: &str, mut alert: Value| {
+        alert["fingerprint"] = json!(host);
+        alert["labels"]["instance"] = json!(host);
+        alert
+    };
+    for host in ["old", "lately", "open"] {
+        story.hear(0, &of(host, fires(0, 0)));
+    }
+    story.hear(10, &of("old", ends(0, 10)));
+    story.hear(2 * DAY, &of("lately", ends(0, 2 * DAY)));
+    story.hear(2 * DAY, &of("open", fires(0, 2 * DAY)));
+    story.rows.push(Entry::Checkpoint {
+        seq: story.seq,
+        at_ms: story.now,
+        body: vec![0],
+    });
+    let ledger = story.ledger();
+
+    let keep = Keep {
+        raw_ms: 0,
+        ledger_ms: DAY * MINUTE,
+        bytes: u64::MAX,
+    };
+    story.store().prune(story.now, &keep).expect("prunes");
+
+    let episodes = ledger.since(0, 10).expect("reads");
+    let hosts = Vec::from_iter(episodes.iter().flat_map(|episode| &episode.hosts));
+    assert_eq!(hosts, ["open", "lately"]);
+    assert!(episodes.iter().all(|one| one.started_ms == at(0)));
+    assert_eq!(episodes[0].severity, Some(Severity::Critical));
+    assert_eq!(ledger.troubles(0).expect("reads").len(), 2);
+}
