@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::policy::{InhibitRule, Matcher};
+use crate::traits::AlertKind;
 
 /// What has a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,18 +28,18 @@ impl Part {
     pub fn inhibit_rules() -> [InhibitRule; 2] {
         let named =
             |names: &str| Vec::from_iter(Matcher::parse(&format!("alertname=~\"{names}\"")));
-        let rule = |targets, equal| InhibitRule {
+        let rule = |targets: String, equal| InhibitRule {
             source_matchers: named(Self::Disk.alertname()),
-            target_matchers: named(targets),
+            target_matchers: named(&targets),
             equal,
         };
+        let of_journal = format!(
+            "RouterJournalNotOpened|{}",
+            AlertKind::AboutJournal.pattern()
+        );
         [
-            // These name the router by its pod or its address.
-            rule(
-                "RouterJournalDown|RouterJournalNotOpened|AlertmanagerNotSending",
-                Vec::new(),
-            ),
-            rule("HostDiskFull|HostDiskReadOnly", vec!["__node__".to_owned()]),
+            rule(of_journal, Vec::new()),
+            rule(AlertKind::AboutDisk.pattern(), vec!["__node__".to_owned()]),
         ]
     }
 }

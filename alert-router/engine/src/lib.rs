@@ -119,6 +119,7 @@ mod scrape;
 mod state;
 mod text;
 mod time;
+mod traits;
 pub mod webhook;
 
 pub use chain::{ChainBreak, is_our_watchdog};
@@ -152,4 +153,5 @@ pub use render::{
 pub use scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
 pub use state::{CHECKPOINT_VERSION, RestoreError};
 pub use time::{Timestamp, Zone};
+pub use traits::AlertKind;
 pub use webhook::{Alert, Labels, Limits, ParseError, Status, Webhook, parse};

@@ -17,6 +17,7 @@ pub mod joined;
 mod layout;
 mod memory;
 pub mod plain;
+mod relations;
 mod removal;
 mod rule;
 pub mod settings;
@@ -34,6 +35,7 @@ use anyhow::{Context, Result};
 use catalogue::Catalogue;
 use file::{File, Group};
 pub use memory::RECORDED;
+use relations::Relations;
 use rule::Rule;
 use settings::Settings;
 
@@ -56,13 +58,15 @@ fn default_rules(source: &str, catalogue: &Catalogue) -> Result<String> {
 }
 
 /// The path and the text of each rule file in the folder `rules`, for the sources in
-/// `rules/source`, and of their catalogue and table.
+/// `rules/source`, and of the files that describe their alerts.
 ///
 /// # Errors
 /// A source cannot be read, or an alert in it is incomplete or uses a name that it does not define.
+#[expect(clippy::disallowed_methods, reason = "reads the files of the checkout")]
 pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
     let mut files = Vec::new();
     let mut catalogue = Catalogue::default();
+    let mut relations = Relations::default();
     let mut table = table::HEADER.to_owned();
     for set in SETS {
         for (name, source) in sources(&rules.join("source").join(set))? {
@@ -82,8 +86,16 @@ pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
             let plain = plain::rule_file(&catalogue, &all_on, &source).with_context(place)?;
             files.push((rules.join("plain").join(&path), plain.with_context(place)?));
             table += &table::rows(set, &name, &source).with_context(place)?;
+            relations.add(&source).with_context(place)?;
         }
     }
+
+    let others = fs::read_to_string(rules.join("source/others.yaml"))?;
+    relations
+        .add_others(&others)
+        .context("rules/source/others.yaml")?;
+    files.push((rules.join("inhibitions.yaml"), relations.inhibitions()?));
+    files.push((rules.join("traits.json"), relations.traits()?));
     files.push((rules.join("catalogue.yaml"), catalogue.text()?));
     files.push((rules.join("table.yaml"), table));
     Ok(files)

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use crate::relations::Router;
 use crate::shown::{Graph, Placeholder};
 
 /// The severities that an alert can have.
@@ -103,6 +104,8 @@ pub(crate) struct Alert {
     pub(crate) graph: Option<Graph>,
     #[serde(default)]
     pub(crate) placeholders: BTreeMap<String, Placeholder>,
+    #[serde(default)]
+    pub(crate) router: Router,
     pub(crate) labels: Labels,
     pub(crate) annotations: BTreeMap<String, String>,
 }

@@ -41,6 +41,9 @@ groups:
           unless on (job, instance, target, item) (backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds)
         removed: ${item_gone}
         tile: backup takes too long
+        router:
+          explained_by:
+            - {alerts: [BackupOverdue, BackupNeverSucceeded], same: [instance, target, item]}
         labels:
           severity: warning
         annotations:

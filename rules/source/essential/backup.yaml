@@ -115,6 +115,10 @@ groups:
           ${not_expected}
           or ${open} and on (job, instance, target, item) (backup_not_known_timestamp_seconds and backup_deadline_timestamp_seconds >= time())
         tile: OVERDUE
+        router:
+          explained_by:
+            # Why there is no good backup matters more than since when.
+            - {alerts: [BackupLost, BackupEmpty], same: [instance, target, item]}
         labels:
           severity: critical
         annotations:
@@ -159,6 +163,11 @@ groups:
           or ${open} and on (job, instance, target, item) ${told_as_missing}
           or ${open} and on (job, instance, target, item) backup_not_known_timestamp_seconds
         tile: none yet
+        router:
+          explained_by:
+            - {alerts: [BackupLost, BackupEmpty], same: [instance, target, item]}
+            # What was never seen may be fine.
+            - {alerts: [BackupUnreadable], same: [instance, target]}
         labels:
           severity: warning
         annotations:
@@ -238,6 +247,9 @@ groups:
         healthy: backup_last_result
         removed: ${item_gone}
         tile: last backup not good
+        router:
+          explained_by:
+            - {alerts: [BackupOverdue, BackupNeverSucceeded], same: [instance, target, item]}
         labels:
           severity: warning
         annotations:
@@ -294,6 +306,12 @@ groups:
           labels: [instance, target, item]
           value: max(backup_last_size_bytes{@})
           threshold: max(backup_usual_size_bytes{@}) * ${percent} / 100
+        router:
+          explained_by:
+            - {alerts: [BackupLost, BackupEmpty], same: [instance, target, item]}
+            - {alerts: [BackupOverdue, BackupNeverSucceeded], same: [instance, target, item]}
+            # What is missing matters more than how much, and an empty backup lacks every part.
+            - {alerts: [BackupPartMissing], same: [instance, target, item]}
         labels:
           severity: warning
         annotations:
@@ -320,6 +338,10 @@ groups:
           ${item_gone}
           or ${open} and on (job, instance, target) ${read}
         tile: lacks part {part}
+        router:
+          explained_by:
+            - {alerts: [BackupLost, BackupEmpty], same: [instance, target, item]}
+            - {alerts: [BackupClaimRecreated], same: [instance, target, part]}
         labels:
           severity: warning
         annotations:
@@ -345,6 +367,9 @@ groups:
         healthy: backup_verified_timestamp_seconds
         removed: ${item_gone}
         tile: verification FAILED
+        router:
+          explains:
+            - {alerts: [BackupVerifyOverdue], same: [instance, target, item]}
         labels:
           severity: warning
         annotations:
@@ -407,6 +432,9 @@ groups:
           ${target_gone}
           or ${open} and on (job, instance, target) (backup_read_back_state{state="off"} or backup_target_info{method="file-time"})
         tile: not read back for days
+        router:
+          explained_by:
+            - {alerts: [BackupUnreadable, BackupStoreUnavailable, BackupDamaged], same: [instance, target]}
         labels:
           severity: warning
         annotations:
@@ -606,6 +634,8 @@ groups:
         healthy: gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"} == 1
         removed: ${target_gone}
         tile: not known
+        router:
+          explains_no_data: 9
         labels:
           severity: warning
         annotations:
@@ -633,6 +663,9 @@ groups:
         healthy: backup_left_out_targets
         removed: on (job, instance) gjallarhorn_build_info
         tile: too many backups to watch
+        router:
+          explains:
+            - {alerts: [SeriesLeftOut], with: [role="backup"], same: [instance]}
         labels:
           severity: warning
         annotations:
@@ -733,6 +766,14 @@ groups:
           or ${open} and on (job, instance, type, data) backup_data_state{state="unknown",reason="part"}
         tile: "{data} is no longer backed up"
         placeholders: {DATASET: dataset_of_data, NAMESPACE: namespace_of_claim, NAME: name_of_claim}
+        router:
+          explains:
+            - {alerts: [BackupMissing], same: [instance, type, data]}
+          explained_by:
+            # Why the data has dropped out of this target.
+            - alerts: [BackupPartMissing, BackupLost, BackupEmpty, BackupShrunk, BackupScheduleRemoved]
+              same: [instance, target]
+              same_start: true
         labels:
           severity: warning
         annotations:

@@ -83,6 +83,15 @@ groups:
           value: 100 * max(zfs_dataset_quota_used_ratio{@,dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{@,kind="refquota"})
           threshold: ${percent}
         placeholders: {DATASET: dataset, NAME: persistentvolumeclaim}
+        router:
+          explains:
+            - {alerts: [VolumeFull, KubePersistentVolumeFillingUp], if: [persistentvolumeclaim!=""], same: [namespace, persistentvolumeclaim]}
+          explained_by:
+            # A volume that fills up at once has these alerts first.
+            - alerts: [VolumeFull, KubePersistentVolumeFillingUp]
+              if: [persistentvolumeclaim!=""]
+              same: [namespace, persistentvolumeclaim]
+              router_only: true
         labels:
           severity: warning
         annotations:

@@ -37,6 +37,8 @@ groups:
           quorum_leader_changes_total
           and on (cluster) quorum_leader_changes_total offset 13m
         tile: leader changes often
+        router:
+          kinds: [slow_to_end]
         labels:
           severity: warning
         annotations:
@@ -90,6 +92,11 @@ groups:
         removed: on (job, instance) quorum_peer_up
         tile: a node cannot reach {node}
         placeholders: {-vz PEER: node}
+        router:
+          explained_by:
+            # A voter that the others cannot reach, and why.
+            - {alerts: [QuorumLost, StoreFrozen, QuorumNoTolerance, VoterDown], same: [cluster], same_start: true}
+            - {alerts: [CertMismatch], same: [cluster], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -112,6 +119,9 @@ groups:
         removed: ${member_gone}
         tile: "{node} has another member list"
         placeholders: {NODE: node}
+        router:
+          explained_by:
+            - {alerts: [QuorumLost, StoreFrozen, QuorumNoTolerance, VoterDown], same: [cluster], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -160,6 +170,10 @@ groups:
         healthy: quorum_domain_loss_tolerable and on (cluster) quorum_failure_domains
         removed: max by (cluster) (quorum_failure_domains) == 1
         tile: too many voters in one domain
+        router:
+          explained_by:
+            # One voter is down: one line says so, with its name and what not to do.
+            - {alerts: [QuorumNoTolerance], same: [cluster]}
         labels:
           severity: info
         annotations:
@@ -186,6 +200,9 @@ groups:
           quorum_certificate_info
           unless on (cluster) (last_over_time(quorum_certificate_info[1d]) and on (job, instance) up unless on (instance) quorum_certificate_info)
         tile: nodes have different certificates
+        router:
+          explained_by:
+            - {alerts: [QuorumLost, StoreFrozen, QuorumNoTolerance, VoterDown], same: [cluster], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -248,6 +265,10 @@ groups:
         healthy: quorum_identity_ok
         tile: dqlite may not start again
         placeholders: {NODE: host_name}
+        router:
+          explained_by:
+            - {alerts: [QuorumLost, StoreFrozen, QuorumNoTolerance, VoterDown], same: [cluster], same_start: true}
+            - {alerts: [RemovedNodeRunning, RoleTableDiffers], same_node: true, same_start: true}
         labels:
           severity: warning
         annotations:

@@ -169,6 +169,9 @@ groups:
           (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
           and on (job, instance) (${kills_counted})
         tile: ran out of RAM
+        router:
+          explains:
+            - {alerts: [HostMemoryLow], same: [instance]}
         labels:
           severity: warning
         annotations:
@@ -319,6 +322,11 @@ groups:
           or node_timex_maxerror_seconds < 16
           or host_clock_synchronised
         tile: clock is not synchronised
+        router:
+          explained_by:
+            # What needs the internet.
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [cluster], lingers: true}
+            - {alerts: [NodeClockNotSynchronising], same: [instance]}
         labels:
           severity: warning
         annotations:
@@ -353,6 +361,22 @@ groups:
           unless on (job, instance) node_scrape_collector_success{collector="systemd"}
         tile: "{name} has failed"
         placeholders: {UNIT: name}
+        router:
+          kinds: [about_any_program]
+          explained_by:
+            # A unit that fails is listed under the alert that says more about the same fault. Nothing names the unit of a backup job, so
+            # the two must begin together.
+            - {alerts: [BackupIncomplete, BackupVerifyFailed], same: [instance], same_start: true}
+            - {alerts: [HostDiskMissing], if: ['name=~".*[.]mount|systemd-fsck@.*"'], same: [instance], same_start: true}
+            - alerts: [ZfsPoolMissing, ZfsPoolUnavailable, ZfsPoolSuspended, RoleMissing]
+              if: [name=~"zfs-.*"]
+              same: [instance]
+              same_start: true
+            - {alerts: [RouterDown, UpsSilent], if: ['name=~"(gjallarhorn-router|nut-.*)[.]service"'], same_start: true}
+            - alerts: [QuorumLost, QuorumNoTolerance, VoterDown, KubernetesDown, ApiServerDown]
+              if: ['name=~"snap[.]microk8s[.].*"']
+              same_start: true
+            - {alerts: [NodeSystemdServiceFailed], same: [instance, name]}
         labels:
           severity: warning
         annotations:

@@ -114,6 +114,15 @@ groups:
           value: min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})
           threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * ${percent_free} / 100, ${gibibytes} * 2^30)
         placeholders: {NODE: host_name}
+        router:
+          kinds: [about_disk]
+          explains:
+            # A full disk or memory explains what stops because of it.
+            - {alerts: [HostDiskFilling], same: [instance, device]}
+            - {alerts: [KubeNodeEvicting], with: [condition!="MemoryPressure"], same: [instance], same_start: true}
+            - {alerts: [PrometheusNotStoring], with: [severity!="warning"], same: [instance], same_start: true}
+            # The stack's alerts about the same as one of ours. The one that waits less lists the other.
+            - {alerts: [NodeFilesystemAlmostOutOfSpace, NodeFilesystemSpaceFillingUp], same: [instance, device]}
         labels:
           severity: critical
         annotations:
@@ -169,6 +178,11 @@ groups:
           labels: [instance, device]
           value: min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})
           threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * (1 - ${percent} / 100), ${gibibytes} * 2^30)
+        router:
+          explains:
+            - {alerts: [NodeFilesystemAlmostOutOfSpace, NodeFilesystemSpaceFillingUp], same: [instance, device], router_only: true}
+          explained_by:
+            - {alerts: [NodeFilesystemAlmostOutOfSpace, NodeFilesystemSpaceFillingUp], same: [instance, device]}
         labels:
           severity: warning
         annotations:
@@ -202,6 +216,9 @@ groups:
           or ${open} and on (job, instance, device, alert_subject) ${inodes}
         removed: ${unmounted}
         tile: "{filesystem} has too many files"
+        router:
+          explains:
+            - {alerts: [NodeFilesystemAlmostOutOfFiles, NodeFilesystemFilesFillingUp], same: [instance, device]}
         labels:
           severity: warning
         annotations:
@@ -253,6 +270,10 @@ groups:
         removed: ${not_listed}
         tile: "{filesystem} is read-only"
         placeholders: {NODE: host_name}
+        router:
+          kinds: [about_disk]
+          explained_by:
+            - {alerts: [HostDiskMissing], same: [instance, mountpoint]}
         labels:
           severity: warning
         annotations:
@@ -292,6 +313,10 @@ groups:
           or ${open} and on (job, instance, device, alert_subject) ${assessed}
         removed: ${disk_gone}
         tile: "{disk}: failing"
+        router:
+          explains:
+            # The same hardware.
+            - {alerts: [DiskBadSectors], same: [instance, device]}
         labels:
           severity: warning
         annotations:

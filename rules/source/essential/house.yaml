@@ -2,7 +2,7 @@
 #
 # How these rules are made:
 # - One cause gives one alert: each layer of the network is only reported if the one below it works, and these alerts are about the
-#   house, so they name no host. rules/inhibitions.yaml keeps only the power cut.
+#   house, so they name no host. The router keeps only the power cut.
 # - They also take the metrics of blackbox_exporter, if its targets have the label `layer` (gateway, internet, dns or web), and
 #   those of two exporters for NUT.
 groups:
@@ -83,6 +83,12 @@ groups:
           unless on (instance, alert_subject) label_replace(host_filesystem_mounted == 0, "alert_subject", "$1", "mountpoint", "(.*)")
         tile: "{filesystem} has errors"
         placeholders: {NODE: host_name}
+        router:
+          explains:
+            # ext4 stops writing after an error. The two alerts have different names for the file system.
+            - {alerts: [HostDiskReadOnly], same: [instance], same_start: true, router_only: true}
+            # A disk that drops off has errors first, or at the same time.
+            - {alerts: [HostDiskMissing], same: [instance], same_start: true, router_only: true}
         labels:
           severity: warning
         annotations:
@@ -167,6 +173,9 @@ groups:
           hours: 2
           labels: [ups]
           value: 100 * min(house_ups_battery_charge_ratio{@})
+        router:
+          explains:
+            - {alerts: [MainsLost], same: [ups]}
         labels:
           severity: critical
         annotations:
@@ -218,6 +227,10 @@ groups:
         healthy: ${ups_status}
         removed: ${ups_gone}
         tile: protects nothing
+        router:
+          explained_by:
+            # A UPS that has run empty is off.
+            - {alerts: [MainsLost, UpsBatteryLow], same: [ups]}
         labels:
           severity: warning
         annotations:
@@ -241,6 +254,8 @@ groups:
         healthy: house_ups_up
         removed: on (job, instance) gjallarhorn_build_info
         tile: UPS cannot be read
+        router:
+          explains_no_data: 8
         labels:
           severity: warning
         annotations:
@@ -267,6 +282,10 @@ groups:
         healthy: ${gateway} or ${internet} == 1
         removed: ${probes_gone}
         tile: gateway does not answer
+        router:
+          explained_by:
+            # A power cut stops the gateway too. These alerts are about the house and name no host.
+            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], lingers: true}
         labels:
           severity: warning
         annotations:
@@ -293,6 +312,10 @@ groups:
         answers: ${internet}
         removed: ${probes_gone}
         tile: no internet
+        router:
+          explained_by:
+            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], lingers: true}
+            - {alerts: [GatewayDown], same: [instance], lingers: true}
         labels:
           severity: warning
         annotations:
@@ -318,6 +341,11 @@ groups:
         healthy: ${dns}
         removed: ${probes_gone}
         tile: names are not resolved
+        router:
+          explained_by:
+            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], lingers: true}
+            - {alerts: [GatewayDown], same: [instance], lingers: true}
+            - {alerts: [InternetDown], same: [instance], lingers: true}
         labels:
           severity: warning
         annotations:
@@ -348,6 +376,10 @@ groups:
           ${website_gone}
           or ${open} and on (target) house_website_login_only
         tile: "{target} is down"
+        router:
+          explained_by:
+            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], lingers: true}
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [instance], lingers: true}
         labels:
           severity: warning
         annotations:
@@ -375,6 +407,12 @@ groups:
           unless on (target) ${ports}
           ${all_answer}
         tile: "{target} is down"
+        router:
+          explained_by:
+            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], lingers: true}
+            # A port of a host that is down, or behind a network that is.
+            - {alerts: [ExporterDown, QuorumNoTolerance, VoterDown], same_node: true}
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same_start: true}
         labels:
           severity: warning
         annotations:

@@ -63,6 +63,12 @@ groups:
         identity: [cluster]
         healthy: quorum_api_server_ready ${joined}
         tile: Kubernetes is down
+        router:
+          explains:
+            - {alerts: [CertExpiring], with: [file="server.crt"], same: [cluster]}
+          explained_by:
+            # Kubernetes is not ready without its datastore.
+            - {alerts: [QuorumLost, StoreFrozen, EtcdAlarm], same: [cluster]}
         labels:
           severity: critical
         annotations:
@@ -101,6 +107,14 @@ groups:
           unless on (cluster, node) quorum_kubernetes_info{duty="control_plane"}
         tile: Kubernetes is down on {node}
         placeholders: {NODE: node}
+        router:
+          kinds: [about_node]
+          explains:
+            # The kubelet is in the same process as the API server.
+            - {alerts: [KubeNodeDown, NodeNotReady], same: [instance], lingers: true}
+          explained_by:
+            - {alerts: [QuorumLost, StoreFrozen, EtcdAlarm, KubernetesDown], same: [cluster], lingers: true}
+            - {alerts: [QuorumNoTolerance, VoterDown], same_node: true}
         labels:
           severity: warning
         annotations:
@@ -134,6 +148,12 @@ groups:
         removed: ${node_removed}
         tile: Node {node} is not ready
         placeholders: {NODE: node}
+        router:
+          kinds: [about_node]
+          explained_by:
+            # One sick node is one message, whoever reports it.
+            - {alerts: [QuorumNoTolerance, VoterDown, GhostMember, ExporterDown], same_node: true}
+            - {alerts: [KubeNodeNotReady], same_node: true}
         labels:
           severity: warning
         annotations:
@@ -163,6 +183,9 @@ groups:
         healthy: kube_node_spec_unschedulable == 0 or kube_node_spec_unschedulable and on () kube_pod_info and on () ${claims}
         removed: on () kube_node_spec_unschedulable unless on (node) kube_node_spec_unschedulable
         tile: is drained, pods wait for it
+        router:
+          explained_by:
+            - {alerts: [QuorumNoTolerance, VoterDown, GhostMember, ExporterDown], same_node: true}
         labels:
           severity: warning
         annotations:
@@ -212,6 +235,9 @@ groups:
         identity: [cluster]
         healthy: quorum_kubernetes_version_supported and on (job, instance) quorum_kubernetes_node_ready ${joined}
         tile: versions are too far apart
+        router:
+          explains:
+            - {alerts: [UpgradeUnfinished], same: [cluster]}
         labels:
           severity: warning
         annotations:

@@ -25,6 +25,10 @@ groups:
           and on (job, instance) (node_conformity_ok{check="swap_stays_off"} or node_conformity_info unless on (job, instance) ${unread})
         removed: ${check_ignored}
         tile: swap is on
+        router:
+          explains:
+            # Swap that is on now needs no warning that it will be on after a reboot.
+            - {alerts: [NodeSwapWillReturn], same: [instance]}
         labels:
           severity: warning
         annotations:
@@ -89,6 +93,10 @@ groups:
         removed: ${check_ignored}
         tile: memory cgroup is off
         placeholders: {NODE: host_name}
+        router:
+          explains:
+            # The optional rule checks the same on every host.
+            - {alerts: [NodeNotConform], same: [instance, check]}
         labels:
           severity: warning
         annotations:

@@ -4,7 +4,7 @@
 # - One alert per board. Clock, fan and temperature go into the annotations, not into the labels.
 # - Voltage drops are shorter than a scrape interval: the rule reads the exporter's counter, not the state at the scrape.
 # - A board that cannot be read is covered by ExporterDown and SourceStale.
-# - A weak supply throttles the CPU too, and heat is why a hot board is slow: rules/inhibitions.yaml
+# - A weak supply throttles the CPU too, and heat is why a hot board is slow: the router
 #   keeps only the cause.
 groups:
   - name: gjallarhorn-pi
@@ -56,6 +56,10 @@ groups:
           # The firmware has this threshold.
           threshold: "4.63"
         placeholders: {NODE: host_name}
+        router:
+          explains:
+            # A weak power supply throttles the CPU, and so does heat.
+            - {alerts: [PiThrottled, PiClockBelowRequested, PiSupplyLow, PiUnderVoltageSinceBoot, PiPsuWeak], same: [instance], lingers: true}
         labels:
           severity: warning
         annotations:
@@ -195,6 +199,10 @@ groups:
             min(rpi_temperature_limit_celsius{@,limit="throttle_hard"}) - 1
             or group(rpi_throttle_active{@,condition="throttled"}) * 84
             or group(rpi_temperature_celsius{@}) * ${celsius_without_firmware}
+        router:
+          explains:
+            - {alerts: [PiThrottled, PiHot, PiFanStalled, PiClockBelowRequested, PiSoftTempLimit], same: [instance], lingers: true}
+            - {alerts: [HostTooHot], same: [instance], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -223,6 +231,9 @@ groups:
         healthy: rpi_fan_stalled
         removed: on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
         tile: fan is not spinning
+        router:
+          explained_by:
+            - {alerts: [PiThrottled], same: [instance]}
         labels:
           severity: warning
         annotations:

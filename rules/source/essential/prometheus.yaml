@@ -68,6 +68,8 @@ groups:
           on (job, instance) alertmanager_notifications_failed_total
           unless on (job, instance, integration) alertmanager_notifications_failed_total
         tile: Alertmanager cannot send
+        router:
+          kinds: [about_delivery, about_partner, about_journal, slow_to_end]
         labels:
           severity: warning
         annotations:

@@ -5,7 +5,7 @@
 #   that is cut off sees none while the cluster works.
 # - A reboot of one voter takes less than ten minutes. An election takes up to ten seconds and a promotion up to thirty more.
 # - VoterDown, VoterLagging and HaStatusLies wait equally long: when they have one cause they fire in the same evaluation, and
-#   rules/inhibitions.yaml keeps only the one that names the node.
+#   The router keeps only the one that names the node.
 # - `clears_after`: a cluster in trouble may look well for the seconds between two elections.
 # - `nodes` lets the router hold an alert back while all voters that it is about are under maintenance.
 # - Every MicroK8s is called `microk8s` until somebody names it. SeparateCluster finds the clusters that share a name, and comes
@@ -172,6 +172,13 @@ groups:
           quorum_margin and on (cluster) quorum_leader_confirmed
           ${without_unjoined}
         tile: no quorum
+        router:
+          kinds: [never_planned]
+          explains:
+            # Without a quorum nothing else about the cluster is known. A datastore that accepts no writes matters more than who is down.
+            - alerts: [QuorumNoTolerance, Ha*, Voter*, StoreFrozen, SplitView, RoleTableDiffers, RemovedNodeRunning, DomainNotTolerated]
+              same: [cluster]
+            - {alerts: [LeaderFlapping, GhostMember], same: [cluster], lingers: true}
         labels:
           severity: critical
         annotations:
@@ -204,6 +211,9 @@ groups:
         identity: [cluster, alarm]
         healthy: quorum_alarm
         tile: etcd has raised an alarm
+        router:
+          explains:
+            - {alerts: [QuorumNoTolerance, StoreFrozen], same: [cluster]}
         labels:
           severity: critical
         annotations:
@@ -235,6 +245,11 @@ groups:
         healthy: quorum_failures_tolerable > 0
         removed: max by (cluster) (quorum_voters) < 3
         tile: can lose 0 more nodes
+        router:
+          kinds: [about_node]
+          explained_by:
+            # It explains that alert too. Of two alerts that explain each other, the first keeps its message.
+            - {alerts: [ExporterDown], with: [severity="critical"], same_node: true}
         labels:
           severity: critical
         annotations:
@@ -317,6 +332,12 @@ groups:
         identity: [cluster]
         healthy: quorum_ha_reported and on (cluster) quorum_ha
         tile: status says HA, but a voter is down
+        router:
+          kinds: [about_node]
+          explained_by:
+            - {alerts: [QuorumNoTolerance], same: [cluster]}
+            # Before the last margin is gone, the alert that names the voter explains why the status is wrong.
+            - {alerts: [VoterDown, VoterLagging], same: [cluster]}
         labels:
           severity: warning
         annotations:
@@ -347,6 +368,11 @@ groups:
         identity: [cluster]
         healthy: quorum_voters_online and on (cluster) quorum_voters
         tile: a voter is down
+        router:
+          kinds: [about_node]
+          explained_by:
+            - {alerts: [QuorumNoTolerance], same: [cluster]}
+            - {alerts: [ExporterDown], with: [severity="critical"], same_node: true}
         labels:
           severity: warning
         annotations:
@@ -387,6 +413,8 @@ groups:
           unless on (cluster, node) quorum_member_info
         tile: member {node} is down
         placeholders: {NODE: node, remove-node ADDRESS: address}
+        router:
+          kinds: [about_node]
         labels:
           severity: warning
         annotations:
@@ -485,6 +513,9 @@ groups:
           )
         tile: a voter does not keep up
         placeholders: {NODE: host_name}
+        router:
+          explained_by:
+            - {alerts: [QuorumNoTolerance], same: [cluster], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -525,6 +556,9 @@ groups:
         identity: [cluster]
         healthy: ${log_growth} > 0
         tile: datastore accepts no writes
+        router:
+          explains:
+            - {alerts: [QuorumNoTolerance, HaStatusLies, Voter*, StoreDiskLow], same: [cluster]}
         labels:
           severity: critical
         annotations:

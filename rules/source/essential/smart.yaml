@@ -1,7 +1,7 @@
 # What disks say about their own health (SMART and NVMe), from the timer gjallarhorn-smart.
 #
 # One failing disk is one message. An alert that begins while another one tells of the same disk has the label `told_by`, and keeps it.
-# By this label, inhibitions.yaml lets the earlier alert list the later one, whichever that is. The plain rules lack it: it would
+# By this label, the router lets the earlier alert list the later one, whichever that is. The plain rules lack it: it would
 # change while they fire, and that ends a plain alert.
 groups:
   - name: gjallarhorn-smart
@@ -95,6 +95,15 @@ groups:
         removed: ${disk_gone}
         tile: "{disk}: failing"
         placeholders: {POOL: pool, OLD: guid, NODE: host_name}
+        router:
+          explains:
+            # The same disk as smartctl_exporter sees it, whose `instance` may be another one.
+            - {alerts: [DiskFailing, DiskBadSectors], with: [serial!=""], if: [told_by!="smartctl_exporter"], same: [serial]}
+          explained_by:
+            - alerts: [ZfsPoolDegraded, ZfsPoolSuspended, ZfsPoolUnavailable, ZfsRedundancyExhausted]
+              if: [told_by="zfs_state"]
+              same: [instance, pool]
+            - {alerts: [DiskFailing], with: [serial!=""], if: [told_by="smartctl_exporter"], same: [serial]}
         labels:
           severity: warning
         annotations:
@@ -168,6 +177,17 @@ groups:
         removed: ${disk_gone}
         tile: "{disk}: bad sectors"
         placeholders: {POOL: pool, OLD: guid, NODE: host_name}
+        router:
+          explains:
+            - {alerts: [DiskBadSectors], with: [serial!=""], if: [told_by!="smartctl_exporter"], same: [serial]}
+          explained_by:
+            - alerts: [ZfsPoolDegraded, ZfsPoolSuspended, ZfsPoolUnavailable, ZfsRedundancyExhausted]
+              if: [told_by="zfs_state"]
+              same: [instance, pool]
+            - {alerts: [SmartDiskFailing], same: [instance, serial, told_by]}
+            - {alerts: [SmartDiskFailing], with: [told_by=""], same: [instance, serial]}
+            - {alerts: [DiskFailing], with: [serial!=""], if: [told_by="smartctl_exporter"], same: [serial]}
+            - {alerts: [DiskBadSectors], with: [serial!=""], if: [told_by="smartctl_exporter"], same: [serial]}
         labels:
           severity: warning
         annotations:
@@ -202,6 +222,9 @@ groups:
         healthy: ${old_errors} ${named}
         removed: ${disk_gone}
         tile: "{disk}: old errors"
+        router:
+          explained_by:
+            - {alerts: [SmartDiskFailing, SmartErrorsGrowing], same: [instance, serial]}
         labels:
           severity: info
         annotations:
@@ -234,6 +257,13 @@ groups:
         removed: ${disk_gone}
         tile: "{disk}: check cable"
         placeholders: {NODE: host_name}
+        router:
+          explained_by:
+            # Errors on most disks have one cause. A pool that is degraded much later is news.
+            - {alerts: [ZfsErrorsOnMostDisks], same: [instance, pool]}
+            - alerts: [ZfsPoolDegraded, ZfsPoolSuspended, ZfsPoolUnavailable, ZfsRedundancyExhausted]
+              if: [told_by="zfs_state"]
+              same: [instance, pool]
         labels:
           severity: warning
         annotations:
@@ -258,6 +288,9 @@ groups:
         removed: ${disk_gone}
         tile: "{disk}: worn"
         placeholders: {POOL: pool, OLD: guid, NODE: host_name}
+        router:
+          explained_by:
+            - {alerts: [SmartDiskFailing], same: [instance, serial]}
         labels:
           severity: warning
         annotations:
@@ -342,6 +375,12 @@ groups:
           and on (job, instance, serial) smart_disk_state{state!="failed"} ${named}
         removed: ${disk_gone}
         tile: "{disk}: no SMART data"
+        router:
+          explained_by:
+            - alerts: [ZfsPoolDegraded, ZfsPoolSuspended, ZfsPoolUnavailable, ZfsRedundancyExhausted]
+              if: [told_by="zfs_state"]
+              same: [instance, pool]
+            - {alerts: [SmartDiskFailing], same: [instance, serial]}
         labels:
           severity: warning
         annotations:

@@ -95,6 +95,33 @@ groups:
         removed: on () up
         tile: no answer
         placeholders: {HOST: host}
+        router:
+          kinds: [host_down, about_node]
+          waits_for_cause:
+            # Its hosts went away up to two minutes apart, and a later one may be critical.
+            - {for: 3m, if_several_nodes: true}
+            # The chart names that pod by its cluster, so it is not known on which node it ran.
+            - {for: 5m, if: [job="gjallarhorn-exporter-backup"]}
+          explains_no_data: 1
+          explains:
+            - {alerts: [GhostMember], same: [instance], lingers: true}
+            - {alerts: [RoleMissing, Source*], same: [instance]}
+            # Two exporters of one host.
+            - {alerts: [ExporterDown], with: [severity="warning"], if: [severity="critical"], same: [instance]}
+            # A host that is down.
+            - {alerts: [KubeNodeDown, NodeNotReady, ScrapeFailing], same: [instance]}
+          explained_by:
+            # Without data, every alert about something that is absent fires.
+            - {alerts: [PrometheusNotStoring], with: [severity="critical"], same: [instance]}
+            # Hosts that go away together are one message: each of their alerts names them all. A cluster on them sends nothing meanwhile.
+            - {alerts: [ExporterDown], same_node: true, same_start: true}
+            - {alerts: [QuorumNoTolerance, VoterDown], same_node: true}
+            # The chart's pod for backups is named by its cluster.
+            - alerts: [QuorumNoTolerance, VoterDown, GhostMember, ApiServerDown, NodeNotReady, KubeNodeDown, KubeNodeNotReady,
+                KubeNodeUnreachable]
+              if: [job="gjallarhorn-exporter-backup"]
+              cause_is_a_node: true
+              same_start: true
         labels:
           severity: critical
         annotations: &exporter_down
@@ -183,6 +210,14 @@ groups:
         removed: ${role_forgotten}
         tile: answers without its role {role}
         placeholders: {HOST: host, NODE: host_name}
+        router:
+          explains_no_data: 4
+          explains:
+            # Without the kernel module there is no pool; without an exporter there is no data.
+            - {alerts: [ZfsPoolMissing], if: [role="zfs"], same: [instance]}
+            - {alerts: [Source*], same: [instance, role]}
+            # Another machine has the host's address, or the host was renamed.
+            - {alerts: [RoleMissing], with: [role="smart"], if: [role="zfs"], same: [instance]}
         labels:
           severity: critical
         annotations:
@@ -253,6 +288,9 @@ groups:
         # The new name has become the usual one.
         removed: on (job, instance) host_name_info
         tile: another machine has its address
+        router:
+          explained_by:
+            - {alerts: [RoleMissing, NodeHostnameMismatch], same: [instance], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -279,6 +317,11 @@ groups:
         removed: ${source_gone}
         tile: "{role} does not respond"
         placeholders: {NODE: host_name}
+        router:
+          explains_no_data: 6
+          explained_by:
+            # A suspended or stalled pool holds a kernel lock that blocks the report of every pool on that host.
+            - {alerts: [ZfsPoolSuspended, ZfsPoolStalled], if: [role="zfs"], same: [instance]}
         labels:
           severity: critical
         annotations:
@@ -363,6 +406,21 @@ groups:
         removed: ${source_gone}
         tile: no {role} data
         placeholders: {ROLE: role}
+        router:
+          waits_for_cause: [{for: 10m, if: [role="quorum"]}]
+          explains_no_data: 7
+          explained_by:
+            - {alerts: [ZfsPoolSuspended, ZfsPoolStalled], if: [role="zfs"], same: [instance]}
+            # What keeps the status of the pools from being read does the same to their datasets.
+            - alerts: [SourceBlocked, SourceStale]
+              with: [role="zfs", source="pool_stats"]
+              if: [role="zfs", source="datasets"]
+              same: [instance]
+            - {alerts: [UpsSilent], if: [role="house", source="ups"], same: [instance]}
+            - {alerts: [SourceBlocked, SourceLost], same: [instance, role, source]}
+            # The essential and the optional alert about one source.
+            - {alerts: [PiSamplerStale], same: [instance, role, source], router_only: true}
+            - {alerts: [QuorumNoTolerance, VoterDown, GhostMember], if: [role="quorum"], same_node: true}
         labels:
           severity: warning
         annotations:
@@ -391,6 +449,8 @@ groups:
         removed: ${source_gone}
         tile: helper for {role} has died
         placeholders: {NODE: host_name}
+        router:
+          explains_no_data: 5
         labels:
           severity: warning
         annotations:
@@ -440,6 +500,10 @@ groups:
         # A downgrade.
         removed: on (job, instance) gjallarhorn_build_info
         tile: exporter's configuration is wrong
+        router:
+          explains:
+            # Hosts with the same mistake in their file are one message: one commit gives it to all.
+            - {alerts: [ExporterConfigRefused], same: [job], same_node: true, same_start: true}
         labels:
           severity: warning
         annotations:
@@ -560,6 +624,17 @@ groups:
         identity: [job, instance]
         healthy: ${routers}
         tile: alert router does not deliver
+        router:
+          kinds: [about_delivery, about_partner]
+          explains:
+            - {alerts: [RouterOldestUndelivered, RouterTargetDown, RouterJournalDown, RouterDeadLetters], same: [instance]}
+            # A router that is down is one message, also from its partner.
+            - alerts: [AlertmanagerNotSending, AlertmanagerClusterFailedToSendAlerts, AlertmanagerFailedToSendAlerts]
+              with: [integration="webhook"]
+              same_start: true
+            - {alerts: [TargetDown], with: [job=~".*gjallarhorn-router.*"], same_start: true}
+          explained_by:
+            - {alerts: [PrometheusNotStoring], with: [severity="critical"], same: [instance]}
         labels:
           severity: critical
         annotations:
@@ -601,6 +676,8 @@ groups:
         healthy: gjallarhorn_router_oldest_undelivered_seconds
         removed: ${target_gone}
         tile: messages to {target} are late
+        router:
+          kinds: [about_target]
         labels:
           severity: warning
         annotations:
@@ -623,6 +700,10 @@ groups:
         healthy: gjallarhorn_router_target_up
         removed: ${target_gone}
         tile: "{target} rejects all messages"
+        router:
+          kinds: [about_target]
+          explains:
+            - {alerts: [RouterOldestUndelivered], same: [instance, target]}
         labels:
           severity: warning
         annotations:
@@ -667,6 +748,8 @@ groups:
         identity: [job, instance]
         healthy: gjallarhorn_router_journal_up
         tile: alert router cannot write to disk
+        router:
+          kinds: [about_journal]
         labels:
           severity: warning
         annotations:

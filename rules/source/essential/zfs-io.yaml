@@ -37,6 +37,14 @@ groups:
           unless on (alert_subject) (${guids} unless on (alert_subject) vector(1))
         tile: "{disk}: slow"
         placeholders: {POOL: pool, OLD: guid}
+        router:
+          explained_by:
+            - {alerts: [ZfsPoolStalled], same: [instance, pool]}
+            - {alerts: [ZfsErrorsOnMostDisks], same: [instance, pool]}
+            - {alerts: [ZfsDeviceErrors, ZfsDiskSlow], same: [instance, pool, vdev]}
+            # One failing disk is one message: the alert that came first lists the others. A SMART alert that came later has `told_by`. None
+            # that has it explains an alert of ZFS, so that no alerts explain each other in a circle.
+            - {alerts: [SmartDiskFailing, SmartErrorsGrowing, SmartCableErrors], with: [told_by="", vdev!=""], same: [instance, pool, vdev]}
         labels:
           severity: warning
         annotations:

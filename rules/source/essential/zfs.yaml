@@ -171,6 +171,9 @@ groups:
         removed: ${pool_away}
         tile: all writes have stopped
         placeholders: {POOL: pool, NODE: host_name}
+        router:
+          explains:
+            - {alerts: [Zfs*], except: [ZfsPoolMissing, ZfsPoolUnavailable, ZfsPoolSuspended], same: [instance, pool]}
         labels:
           severity: critical
         annotations:
@@ -233,6 +236,9 @@ groups:
           unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
         tile: cannot be opened
         placeholders: {POOL: pool}
+        router:
+          explains:
+            - {alerts: [Zfs*], except: [ZfsPoolMissing, ZfsPoolUnavailable], same: [instance, pool]}
         labels:
           severity: critical
         annotations:
@@ -294,6 +300,10 @@ groups:
           or ${open} and on (job, instance) gjallarhorn_role_expected{role="zfs"} == 0
         tile: is not imported
         placeholders: {POOL: pool}
+        router:
+          explains:
+            # A pool that is missing, unavailable or suspended explains everything else about it.
+            - {alerts: [Zfs*], except: [ZfsPoolMissing], same: [instance, pool]}
         labels:
           severity: critical
         annotations:
@@ -410,6 +420,12 @@ groups:
         removed: ${pool_removed}
         tile: lost {lost}
         placeholders: {POOL: pool, OLD: guid, POOL DISK: guid}
+        router:
+          explained_by:
+            - {alerts: [ZfsPoolStalled], same: [instance, pool]}
+            # The more serious alert for the same thing.
+            - {alerts: [ZfsRedundancyExhausted], same: [instance, pool]}
+            - {alerts: [ZfsErrorsOnMostDisks], same: [instance, pool], same_start: true, router_only: true}
         labels:
           severity: warning
         annotations:
@@ -504,6 +520,10 @@ groups:
         removed: ${pool_removed}
         tile: errors on most disks
         placeholders: {POOL: pool, NODE: host_name}
+        router:
+          explained_by:
+            # Damaged files come from the errors of a disk.
+            - {alerts: [ZfsDataErrors], same: [instance, pool], same_start: true, router_only: true}
         labels:
           severity: warning
         annotations:
@@ -541,6 +561,21 @@ groups:
         removed: ${pool_removed}
         tile: "{disk}: errors"
         placeholders: {POOL: pool, OLD: guid}
+        router:
+          explains:
+            - {alerts: [Smart*], with: [told_by="zfs_errors"], same: [instance, pool, vdev]}
+          explained_by:
+            - {alerts: [ZfsPoolStalled], same: [instance, pool]}
+            - alerts: [ZfsRedundancyExhausted, ZfsPoolDegraded]
+              if: [state="degraded"]
+              same: [instance, pool]
+              same_start: true
+              router_only: true
+            - {alerts: [ZfsDataErrors], same: [instance, pool], same_start: true, router_only: true}
+            - {alerts: [ZfsErrorsOnMostDisks], same: [instance, pool]}
+            # A disk that drops off fails the requests that are under way.
+            - {alerts: [ZfsDiskDropped], same: [instance, pool, vdev], same_start: true, router_only: true}
+            - {alerts: [SmartDiskFailing, SmartErrorsGrowing, SmartCableErrors], with: [told_by="", vdev!=""], same: [instance, pool, vdev]}
         labels:
           severity: warning
         annotations:
@@ -579,6 +614,9 @@ groups:
         removed: ${pool_removed}
         tile: "{disk}: gone for a moment"
         placeholders: {POOL: pool, NODE: host_name}
+        router:
+          explained_by:
+            - {alerts: [ZfsErrorsOnMostDisks], same: [instance, pool]}
         labels:
           severity: warning
         annotations:
@@ -618,6 +656,12 @@ groups:
         removed: ${pool_removed}
         tile: "{disk}: slow"
         placeholders: {POOL: pool, OLD: guid}
+        router:
+          explained_by:
+            - {alerts: [ZfsPoolStalled], same: [instance, pool]}
+            - {alerts: [ZfsErrorsOnMostDisks], same: [instance, pool]}
+            - {alerts: [ZfsDeviceErrors], same: [instance, pool, vdev]}
+            - {alerts: [SmartDiskFailing, SmartErrorsGrowing, SmartCableErrors], with: [told_by="", vdev!=""], same: [instance, pool, vdev]}
         labels:
           severity: warning
         annotations:
@@ -705,6 +749,9 @@ groups:
         removed: ${pool_removed}
         tile: resilver is stuck
         placeholders: {POOL: pool}
+        router:
+          explained_by:
+            - {alerts: [ZfsPoolStalled], same: [instance, pool]}
         labels:
           severity: warning
         annotations:
@@ -743,6 +790,13 @@ groups:
           unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
         tile: scrub is overdue
         placeholders: {POOL: pool}
+        router:
+          explained_by:
+            - {alerts: [ZfsPoolStalled], same: [instance, pool]}
+            # A read-only pool cannot be scrubbed.
+            - {alerts: [ZfsPoolReadOnly], same: [instance, pool]}
+            # Replace the disk first, scrub later.
+            - {alerts: [ZfsRedundancyExhausted, ZfsPoolDegraded], same: [instance, pool]}
         labels:
           severity: warning
         annotations:
@@ -783,6 +837,10 @@ groups:
             or zfs_pool_allocated_bytes{@} / zfs_pool_size_bytes{@} unless last_over_time(zfs_pool_available_bytes{@}[1d]))
           threshold: ${percent}
         placeholders: {POOL: pool}
+        router:
+          explained_by:
+            - {alerts: [ZfsPoolStalled], same: [instance, pool]}
+            - {alerts: [ZfsPoolFull], same: [instance, pool]}
         labels:
           severity: warning
         annotations:
@@ -828,6 +886,10 @@ groups:
             or zfs_pool_allocated_bytes{@} / zfs_pool_size_bytes{@} unless last_over_time(zfs_pool_available_bytes{@}[1d]))
           threshold: ${percent}
         placeholders: {POOL: pool}
+        router:
+          explains:
+            - {alerts: [ZfsPoolFillingUp], same: [instance, pool]}
+            - {alerts: [MinioFull], same: [cluster], same_start: true}
         labels:
           severity: critical
         annotations:

@@ -17,6 +17,9 @@ groups:
         removed: on () certmanager_certificate_renewal_timestamp_seconds
         tile: certificate {name} is not renewed
         placeholders: {NAMESPACE: own_namespace, NAME: name}
+        router:
+          explained_by:
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [cluster], lingers: true}
         labels:
           severity: warning
         annotations:

@@ -23,6 +23,10 @@ groups:
           unless on (exported_namespace, name) (${flux_objects})
         tile: Flux cannot apply {name}
         placeholders: {NAMESPACE: exported_namespace, NAME: name}
+        router:
+          kinds: [slow_to_end]
+          explained_by:
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [cluster], lingers: true}
         labels:
           severity: warning
         annotations:
@@ -45,6 +49,9 @@ groups:
         removed: on () argocd_app_info
         tile: Argo CD cannot apply {name}
         placeholders: {NAME: name}
+        router:
+          explained_by:
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [cluster], lingers: true}
         labels:
           severity: warning
         annotations:

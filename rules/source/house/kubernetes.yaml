@@ -51,6 +51,16 @@ groups:
         removed: on () ${ready_nodes}
         tile: Kubernetes has lost it
         placeholders: {HOST: host, node NAME: instance, NODE: instance}
+        router:
+          kinds: [about_node]
+          waits_for_cause: [{for: 5m}]
+          explains_no_data: 2
+          explains:
+            - {alerts: [NodeNotReady, ScrapeFailing], same: [instance], lingers: true}
+          explained_by:
+            - {alerts: [QuorumNoTolerance, VoterDown, GhostMember, ExporterDown], same_node: true}
+            - {alerts: [KubeNodeNotReady], same_node: true}
+            - {alerts: [ApiServerDown, NodeNotReady], same_node: true}
         labels:
           severity: warning
         annotations:
@@ -84,6 +94,13 @@ groups:
           on () ${ready_nodes}
           unless on (instance) ${ready_nodes}
         tile: Kubernetes stops its pods
+        router:
+          explains:
+            - {alerts: [HostMemoryLow], if: [condition="MemoryPressure"], same: [instance], router_only: true}
+          explained_by:
+            - {alerts: [HostOutOfMemory, HostMemoryLow], if: [condition="MemoryPressure"], same: [instance], lingers: true}
+            # The kubelet takes pods again only five minutes after there is space.
+            - {alerts: [HostDiskFull], if: [condition="DiskPressure"], same_node: true, same_start: true}
         labels:
           severity: warning
         annotations:
@@ -118,6 +135,16 @@ groups:
         removed: ${app_gone}
         tile: "{app} is down"
         placeholders: {NAMESPACE: namespace}
+        router:
+          kinds: [about_any_program, about_pods]
+          explains:
+            - {alerts: [AppUpdateFailed], same: [namespace, app]}
+          explained_by:
+            # An app whose volume is on that node. One that could have started on another node names none, and is news.
+            - alerts: [QuorumNoTolerance, VoterDown, GhostMember, ApiServerDown, NodeNotReady, KubeNodeDown, KubeNodeNotReady,
+                KubeNodeUnreachable, KubeNodeDrained]
+              same_node: true
+            - {alerts: [KubeNodeEvicting, HostDiskFull], same_node: true, same_start: true}
         labels:
           severity: warning
         annotations:
@@ -190,6 +217,10 @@ groups:
           unless on (namespace, pod) kube_pod_info
         tile: "{pod} ran out of RAM"
         placeholders: {NAMESPACE: namespace, NAME: pod}
+        router:
+          explains:
+            # The kernel counts it, and Kubernetes has the name of the pod.
+            - {alerts: [HostOutOfMemory, HostMemoryLimitReached], same: [instance], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -245,6 +276,11 @@ groups:
           value: min(kubelet_volume_stats_available_bytes{@})
           threshold: clamp_max(min(kubelet_volume_stats_capacity_bytes{@}) * ${percent} / 100, ${gibibytes} * 2^30)
         placeholders: {NAMESPACE: namespace, NAME: persistentvolumeclaim}
+        router:
+          explains:
+            - {alerts: [KubePersistentVolumeFillingUp], with: [severity="warning"], same: [namespace, persistentvolumeclaim]}
+          explained_by:
+            - {alerts: [KubePersistentVolumeFillingUp], with: [severity="critical"], same: [namespace, persistentvolumeclaim]}
         labels:
           severity: warning
         annotations:
@@ -318,6 +354,9 @@ groups:
         # CoreDNS is no longer scraped.
         removed: on () up unless on () (up and on (job) present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
         tile: cluster's DNS fails
+        router:
+          explained_by:
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [cluster], lingers: true}
         labels:
           severity: warning
         annotations:

@@ -34,6 +34,22 @@ groups:
         identity: [job, instance]
         healthy: up
         tile: "{job} does not answer"
+        router:
+          kinds: [about_any_program]
+          explains_no_data: 3
+          explained_by:
+            - {alerts: [QuorumNoTolerance, VoterDown, GhostMember, ExporterDown], same_node: true}
+            # A target that is named by its address may be on that node.
+            - alerts: [QuorumNoTolerance, VoterDown, GhostMember, ApiServerDown, NodeNotReady, KubeNodeDown, KubeNodeNotReady,
+                KubeNodeUnreachable]
+              if: ['instance=~"[0-9.]+:[0-9]+"']
+              cause_is_a_node: true
+              same_start: true
+            - alerts: [KubernetesDown, QuorumLost, StoreFrozen]
+              if: [job=~"apiserver|kube.*|.*node-exporter|.*gjallarhorn-exporter.*"]
+              same_start: true
+            # The exporter that Prometheus cannot scrape has stopped.
+            - {alerts: [HostUnitFailed], with: ['name=~".*exporter[.]service"'], same: [instance], same_start: true}
         labels:
           severity: warning
         annotations:

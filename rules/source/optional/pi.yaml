@@ -24,6 +24,9 @@ groups:
           rpi_clock_measured_hertz{clock="arm"}
           and on (job, instance) rpi_clock_requested_hertz{clock="arm"}
         tile: CPU is slowed down
+        router:
+          explained_by:
+            - {alerts: [PiThrottled], same: [instance]}
         labels:
           severity: warning
         annotations:
@@ -55,6 +58,9 @@ groups:
           labels: [instance]
           value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
           threshold: ${celsius}
+        router:
+          explained_by:
+            - {alerts: [PiThrottled], same: [instance]}
         labels:
           severity: warning
         annotations:
@@ -86,6 +92,9 @@ groups:
           labels: [instance]
           value: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
         placeholders: {NODE: host_name}
+        router:
+          explained_by:
+            - {alerts: [PiThrottled], same: [instance]}
         labels:
           severity: info
         annotations:
@@ -192,6 +201,10 @@ groups:
         removed: gjallarhorn_source_up{role="pi"} == 0
         tile: "{source} cannot be read"
         placeholders: {NODE: host_name}
+        router:
+          explained_by:
+            - {alerts: [SourceBlocked, SourceLost], same: [instance, role, source]}
+            - {alerts: [SourceStale], same: [instance, role, source]}
         labels:
           severity: warning
         annotations:
@@ -221,6 +234,10 @@ groups:
         healthy: gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
         tile: voltage drops are not counted
         placeholders: {NODE: host_name}
+        router:
+          explained_by:
+            - {alerts: [SourceBlocked, SourceLost], same: [instance, role, source]}
+            - {alerts: [SourceStale], same: [instance, role, source]}
         labels:
           severity: warning
         annotations:

@@ -22,6 +22,10 @@ groups:
         identity: [cluster]
         healthy: quorum_voters_online and on (cluster) quorum_members_online
         tile: too few voters
+        router:
+          explained_by:
+            - {alerts: [QuorumNoTolerance], same: [cluster]}
+            - {alerts: [HaNotEnabled], same: [cluster]}
         labels:
           severity: warning
         annotations:
@@ -59,6 +63,9 @@ groups:
           labels: [instance]
           value: min(quorum_store_free_bytes{@})
           threshold: clamp_min(min(quorum_store_size_bytes{@}) * ${percent} / 100, ${mebibytes} * 2^20)
+        router:
+          explained_by:
+            - {alerts: [VoterLagging], same: [cluster, instance]}
         labels:
           severity: warning
         annotations:

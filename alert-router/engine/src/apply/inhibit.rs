@@ -12,6 +12,7 @@ use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, Inhibition, Inhibitions, MAX_TRIED, State, TrackedAlert, nodes};
 use crate::time::Timestamp;
+use crate::traits::AlertKind;
 
 /// How long an alert that others can inhibit waits for them, because Alertmanager sends each group
 /// by itself.
@@ -23,8 +24,6 @@ const CRITICAL_WAIT: Duration = Duration::from_secs(3);
 const END_WAIT: Duration = Duration::from_secs(90);
 /// The same after the fault of a node or a cluster. Pods take minutes, and rules look back.
 const CLUSTER_END_WAIT: Duration = Duration::from_secs(10 * 60);
-/// These get twice that: they look back, or their program tries again, for up to 15 minutes.
-const SLOW_TO_END: [&str; 3] = ["AlertmanagerNotSending", "FluxStuck", "LeaderFlapping"];
 /// An alert that no webhook has mentioned for this long may have ended while it was silenced, which
 /// Alertmanager does not report. It repeats a firing alert every four hours.
 const MAX_WITHOUT_WEBHOOK: Duration = Duration::from_secs(5 * 3600);
@@ -407,8 +406,8 @@ impl TrackedAlert {
                 }
             }
             (None, Some(_)) if verdict.followed_cluster => {
-                let name = self.labels.get("alertname").unwrap_or_default();
-                let times = if SLOW_TO_END.contains(&name) { 2 } else { 1 };
+                let is_slow = AlertKind::SlowToEnd.fits(&self.labels);
+                let times = if is_slow { 2 } else { 1 };
                 Inhibition::Over(at.after(CLUSTER_END_WAIT * times).max(earliest))
             }
             (None, Some(_)) => Inhibition::Over(at.after(END_WAIT).max(earliest)),

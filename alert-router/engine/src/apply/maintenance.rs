@@ -10,12 +10,11 @@ use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert, nodes};
 use crate::text::day_and_time;
 use crate::time::Timestamp;
+use crate::traits::AlertKind;
 
 /// The most hosts that are stored, because anyone with the token can invent names. Beyond it, the
 /// one that ends first is dropped.
 const MAX_HOSTS: usize = 256;
-/// No planned work explains this alert.
-const NEVER_HELD: &str = "QuorumLost";
 /// How long an alert is held that names no node, such as a DaemonSet that lacks a pod. If a node
 /// stays down, its own alert takes over.
 const UNNAMED_HOLD: Duration = Duration::from_secs(30 * 60);
@@ -98,7 +97,7 @@ impl State {
             .min()
             .flatten()
         {
-            _ if alert.labels.get("alertname") == Some(NEVER_HELD) => None,
+            _ if AlertKind::NeverPlanned.fits(&alert.labels) => None,
             None if follows_any_node(alert, policy) => {
                 let last = self.maintenance.values().max()?;
                 Some(alert.changed_at.after(UNNAMED_HOLD).min(*last)).filter(|until| *until > at)

@@ -33,7 +33,7 @@ mod table;
 mod waits;
 mod webhook;
 
-pub(crate) use webhook::{INFO_INHIBITOR, WATCHDOG};
+pub(crate) use webhook::WATCHDOG;
 
 use crate::commands::Commands;
 use crate::decision::{Decision, DecisionKind, DecisionLog};

@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
+use crate::traits::AlertKind;
 
 /// How long after the start of a router an alert about its absence may go on. The rules about
 /// Alertmanager look back for up to 15 minutes.
@@ -13,54 +14,8 @@ const AFTER_START: Duration = Duration::from_secs(20 * 60);
 /// The same for an alert about its node, which has to join its cluster again.
 const NODE_AFTER_START: Duration = Duration::from_secs(5 * 60);
 /// How long after a cluster's last Watchdog alert the alert about its hosts arrives: up to two
-/// minutes until the power fails, the ten of ExporterDown, and one on its way.
+/// minutes until the power fails, the ten that the alert waits, and one on its way.
 const UNTIL_HOSTS_ARE_DOWN: Duration = Duration::from_secs(13 * 60);
-
-/// These fire because the router is away.
-const ABOUT_DELIVERY: [&str; 4] = [
-    "RouterDown",
-    "AlertmanagerNotSending",
-    "AlertmanagerFailedToSendAlerts",
-    "AlertmanagerClusterFailedToSendAlerts",
-];
-/// So do these, if a label names the router's job, pod or unit.
-const ABOUT_ANY_PROGRAM: [&str; 8] = [
-    "TargetDown",
-    "ScrapeFailing",
-    "AppDown",
-    "HostUnitFailed",
-    "NodeSystemdServiceFailed",
-    "KubePodNotReady",
-    "KubePodCrashLooping",
-    "KubeStatefulSetReplicasMismatch",
-];
-
-/// These say that a node is down. A router in a pod does not know which node is its own.
-const ABOUT_NODE: [&str; 10] = [
-    "ExporterDown",
-    "QuorumNoTolerance",
-    "VoterDown",
-    "HaStatusLies",
-    "GhostMember",
-    "ApiServerDown",
-    "NodeNotReady",
-    "KubeNodeDown",
-    "KubeNodeNotReady",
-    "KubeNodeUnreachable",
-];
-
-/// These count the pods of a node too. They may begin while it joins its cluster again.
-const ABOUT_PODS: [&str; 9] = [
-    "AppDown",
-    "KubeAggregatedAPIDown",
-    "KubeDaemonSetMisScheduled",
-    "KubeDaemonSetNotScheduled",
-    "KubeDaemonSetRolloutStuck",
-    "KubeDeploymentReplicasMismatch",
-    "KubePodNotReady",
-    "KubeStatefulSetReplicasMismatch",
-    "TargetDown",
-];
 
 /// What decides until when the alerts of one group wait.
 #[derive(Clone, Copy)]
@@ -78,22 +33,23 @@ impl Waits {
         if let Some(heard_at) = self.cluster_heard_at {
             return Some(heard_at.after(UNTIL_HOSTS_ARE_DOWN));
         }
-        let name = alert.labels.get("alertname").unwrap_or_default();
+        let is = |kind: AlertKind| kind.fits(&alert.labels);
         let names_router = || {
             let mut values = alert.labels.iter().map(|(_, value)| value);
             values.any(|value| value.contains("gjallarhorn-router"))
         };
-        if ABOUT_DELIVERY.contains(&name) || (ABOUT_ANY_PROGRAM.contains(&name) && names_router()) {
+        if is(AlertKind::AboutDelivery) || (is(AlertKind::AboutAnyProgram) && names_router()) {
             return Some(self.started_at.max(self.partner_back_at).after(AFTER_START));
         }
-        // It has not arrived earlier because the router was away.
+        // It has not arrived earlier because the router was away. A router in a pod does not know
+        // which node is its own.
         let was_missed = (self.first_event_at..self.started_at).contains(&alert.key.starts_at)
             && alert.received_at >= self.started_at;
         // A router that starts for the first time has not been away.
         let is_back = self.first_event_at < self.started_at;
         let may_follow_node =
-            is_back && alert.severity < Severity::Critical && ABOUT_PODS.contains(&name);
-        if may_follow_node || (was_missed && ABOUT_NODE.contains(&name)) {
+            is_back && alert.severity < Severity::Critical && is(AlertKind::AboutPods);
+        if may_follow_node || (was_missed && is(AlertKind::AboutNode)) {
             return Some(self.started_at.after(NODE_AFTER_START));
         }
         None

@@ -12,13 +12,12 @@ use crate::names::{AlertKey, GroupId, hash};
 use crate::policy::Policy;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, OWN_SENDER, State};
+use crate::traits::AlertKind;
 use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
 /// The alert that always fires, to show that alerts are delivered.
 pub(crate) const WATCHDOG: &str = "Watchdog";
-/// An alert that only inhibits others inside Alertmanager.
-pub(crate) const INFO_INHIBITOR: &str = "InfoInhibitor";
 /// The beginning of the group key of a webhook that the router has made from Alertmanager's API.
 /// Its receiver may be a guess.
 const FROM_API: &str = "api:";
@@ -57,7 +56,10 @@ impl State {
         }
         self.end_sender_down(context, received.sender);
         self.record_receiver(received);
-        alerts.retain(|alert| !is_named(alert, INFO_INHIBITOR));
+        alerts.retain(|alert| {
+            let name = alert.labels.get("alertname");
+            !name.is_some_and(|name| AlertKind::ForNobody.includes(name))
+        });
         let has_dropped = self.drop_by_routes(context, received, &mut alerts);
         if !alerts.is_empty() {
             self.receive_moving(context, received, &alerts);

@@ -6,28 +6,16 @@ use std::collections::BTreeMap;
 use crate::labels::affected_object;
 use crate::names::GroupId;
 use crate::state::{Group, State, TrackedAlert};
+use crate::traits::explains_no_data;
 
 /// The beginning of the label `about` of the alert about a silent sender.
 pub(crate) const SILENT: &str = "silent/";
 
-/// The alerts that say that data of a host is missing. One that explains more comes first.
-const CAUSES: [&str; 9] = [
-    "ExporterDown",
-    "KubeNodeDown",
-    "ScrapeFailing",
-    "RoleMissing",
-    "SourceLost",
-    "SourceBlocked",
-    "SourceStale",
-    "UpsSilent",
-    "BackupUnreadable",
-];
-
 /// The causes that fire.
 pub(crate) struct Causes<'a> {
     by_sender: BTreeMap<&'a str, &'a GroupId>,
-    /// By sender and host, each with its place in [`CAUSES`].
-    by_host: BTreeMap<(&'a str, String), (usize, &'a GroupId)>,
+    /// By sender and host, each with its rank.
+    by_host: BTreeMap<(&'a str, String), (u8, &'a GroupId)>,
 }
 
 impl<'a> Causes<'a> {
@@ -52,10 +40,7 @@ impl<'a> Causes<'a> {
                 .and_then(|about| about.strip_prefix(SILENT));
             return self.by_sender.extend(sender.map(|sender| (sender, id)));
         }
-        let rank = CAUSES
-            .iter()
-            .position(|name| alert.labels.get("alertname") == Some(name));
-        if let Some(rank) = rank
+        if let Some(rank) = explains_no_data(&alert.labels)
             && let Some(host) = affected_object::host(&alert.labels)
         {
             let known = self
@@ -101,11 +86,6 @@ impl<'a> Causes<'a> {
 
 /// Whether a group may be the cause of others.
 pub(crate) fn may_be_cause(group: &Group) -> bool {
-    let is_cause = |alert: &TrackedAlert| {
-        alert
-            .labels
-            .get("alertname")
-            .is_some_and(|name| CAUSES.contains(&name))
-    };
+    let is_cause = |alert: &TrackedAlert| explains_no_data(&alert.labels).is_some();
     group.open && (group.is_own() || group.firing().any(is_cause))
 }

@@ -11,12 +11,13 @@ use std::collections::BTreeMap;
 
 use serde_json::value::RawValue;
 
-use crate::apply::{INFO_INHIBITOR, WATCHDOG};
+use crate::apply::WATCHDOG;
 use crate::engine::Engine;
 use crate::policy::Severity;
 use crate::state::tracked_alert::most_bytes;
 use crate::state::{Group, OWN_SENDER, TrackedAlert};
 use crate::time::Timestamp;
+use crate::traits::AlertKind;
 use crate::webhook::body::Body;
 use crate::webhook::evidence::Evidence;
 use crate::webhook::{Alert, Limits, Status, Webhook};
@@ -216,7 +217,8 @@ impl<'a> Known<'a> {
             Some(known) if known.senders_start() == alert.starts_at => {
                 whole.saturating_sub(known.bytes())
             }
-            None if name == INFO_INHIBITOR || self.engine.policy.drops(&alert.labels) => 0,
+            None if AlertKind::ForNobody.includes(&name) => 0,
+            None if self.engine.policy.drops(&alert.labels) => 0,
             _ => whole,
         };
         (rank, Candidate { text, name, bytes })

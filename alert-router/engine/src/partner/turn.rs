@@ -8,11 +8,12 @@ use super::view::PartnerView;
 use crate::names::TargetName;
 use crate::notification::Kind;
 use crate::plan::{self, Candidate, Next};
-use crate::policy::{ABOUT_PARTNER, Policy, Severity};
+use crate::policy::{Policy, Severity};
 use crate::state::certainty::Reason;
 use crate::state::watchdog::SHARED_END_WAIT;
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
+use crate::traits::AlertKind;
 
 /// How long the standby leaves a notification to the primary.
 const WAIT: Duration = Duration::from_secs(20);
@@ -182,11 +183,8 @@ fn echo_until(view: &PartnerView, Candidate { group, pending, .. }: &Candidate<'
 
 /// Whether Prometheus says with this group that one of the routers is down.
 fn is_about_a_router(group: &Group) -> bool {
-    let mut names = group
-        .alerts
-        .iter()
-        .map(|alert| alert.labels.get("alertname").unwrap_or_default());
-    !group.alerts.is_empty() && names.all(|name| ABOUT_PARTNER.contains(&name))
+    let mut labels = group.alerts.iter().map(|alert| &alert.labels);
+    !group.alerts.is_empty() && labels.all(|labels| AlertKind::AboutPartner.fits(labels))
 }
 
 struct Turn {

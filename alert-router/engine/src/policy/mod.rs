@@ -23,7 +23,7 @@ use crate::webhook::Labels;
 pub use action_links::{Action, ActionLinks};
 pub use inhibit_rule::InhibitRule;
 pub use matcher::{Matcher, MatcherError};
-pub(crate) use partner::{ABOUT_PARTNER, PARTNER_DOWN};
+pub(crate) use partner::PARTNER_DOWN;
 pub use partner::{Partner, PartnerRole};
 pub use quiet_hours::QuietHours;
 pub use reminders::Reminders;

@@ -3,11 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::{InhibitRule, Matcher};
+use crate::traits::AlertKind;
 
 /// The name of the alert about a partner that does not answer.
 pub(crate) const PARTNER_DOWN: &str = "PartnerDown";
-/// The alerts by which Prometheus says the same, minutes later.
-pub(crate) const ABOUT_PARTNER: [&str; 2] = ["RouterDown", "AlertmanagerNotSending"];
 
 /// The other router.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,9 +53,10 @@ impl Partner {
     /// The rule by which its failure is one message. Add it to the policy.
     pub fn inhibit_rule(&self) -> InhibitRule {
         let matchers = |text: String| Matcher::parse(&text).into_iter().collect();
+        let about = AlertKind::AboutPartner.pattern();
         InhibitRule {
             source_matchers: matchers(format!("alertname=\"{PARTNER_DOWN}\"")),
-            target_matchers: matchers(format!("alertname=~\"{}\"", ABOUT_PARTNER.join("|"))),
+            target_matchers: matchers(format!("alertname=~\"{about}\"")),
             equal: Vec::new(),
         }
     }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Matcher, Policy, QuietHours};
 use crate::names::TargetName;
+use crate::traits::AlertKind;
 use crate::webhook::Labels;
 
 /// A node of the route tree. The first child that matches takes the alert. If it says `continue`,
@@ -88,8 +89,8 @@ impl Policy {
     /// Whether these are the labels of a rule about one of this router's targets. The router has
     /// its own alert for a target that has stopped, and a late message says why it is late.
     pub(crate) fn tells_itself(&self, labels: &Labels) -> bool {
-        let name = labels.get("alertname").map(String::as_str);
-        if !matches!(name, Some("RouterTargetDown" | "RouterOldestUndelivered")) {
+        let name = labels.get("alertname").map_or("", String::as_str);
+        if !AlertKind::AboutTarget.includes(name) {
             return false;
         }
         // The alert may be about the partner, whose targets have the same names.

@@ -133,7 +133,7 @@ impl Alert {
             && self
                 .labels
                 .get("alertname")
-                .is_none_or(|name| name != "InfoInhibitor")
+                .is_none_or(|name| !gjallarhorn_engine::AlertKind::ForNobody.includes(name))
     }
 
     /// Whether its annotations were made with data.
