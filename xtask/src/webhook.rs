@@ -30,6 +30,16 @@ impl Alert {
         }
     }
 
+    /// The same alert, with the evidence that a rule of this project has ended it.
+    #[must_use]
+    pub fn healed(&self, ends_at: &str) -> Self {
+        let at = ends_at.parse().map_or(0, jiff::Timestamp::as_second);
+        let evidence = format!("fault {at} {at} {}", self.fingerprint());
+        let mut alert = self.over(ends_at);
+        alert.annotations.insert("evidence".to_owned(), evidence);
+        alert
+    }
+
     /// Alertmanager's fingerprint: a hash of the labels. Any stable hash will do for a receiver.
     #[must_use]
     pub fn fingerprint(&self) -> String {

@@ -31,7 +31,7 @@ pub enum Scrape {
     Down,
     /// It was scraped, and no longer is.
     Gone,
-    /// Prometheus knows no such target, so the alert has its labels from elsewhere.
+    /// Prometheus knows no such target, or never had the alert. So it cannot say why that ended.
     NoTarget,
     /// Prometheus does not answer.
     NoAnswer,

@@ -156,7 +156,7 @@ fn a_person_silences_an_alert_for_a_week_and_undoes_it() -> Result<()> {
 
     // The disk is replaced on the second day. The rest of the week should not hide the next one.
     ensure!(press(&link, &page()?, "1w")?.status == 303);
-    wired.send(&[tank, usb].map(|alert| alert.over("2026-01-05T02:20:00Z")))?;
+    wired.send(&[tank, usb].map(|alert| alert.healed("2026-01-05T02:20:00Z")))?;
     wired
         .chat
         .wait_for("the end", |message| message.text().contains('✅'))?;

@@ -131,7 +131,7 @@ fn an_episode_is_one_message_that_is_edited_and_a_silent_reply() -> Result<()> {
             "{first:?}"
         );
 
-        wired.send(&[tank.over("2026-01-05T02:20:00Z")])?;
+        wired.send(&[tank.healed("2026-01-05T02:20:00Z")])?;
         let edited = wired.chat.wait_for("the edit", |message| {
             message.id == first.id && message.text().starts_with('✅')
         })?;
@@ -159,7 +159,7 @@ fn an_incoming_webhook_cannot_edit_so_the_end_is_a_new_message() -> Result<()> {
     wired
         .chat
         .wait_for("the alert", |message| message.text().contains("Do: Run"))?;
-    wired.send(&[tank.over("2026-01-05T02:20:00Z")])?;
+    wired.send(&[tank.healed("2026-01-05T02:20:00Z")])?;
     wired.chat.wait_for("the end", |message| {
         message.id == 2 && message.lock_screen.starts_with('✅')
     })?;
@@ -249,7 +249,7 @@ fn a_deleted_message_is_posted_again_and_a_revoked_token_stops_the_target() -> R
         wired
             .chat
             .delete(wired.chat.wait_for("the alert", |_| true)?.id);
-        wired.send(&[tank, usb.over("2026-01-05T02:20:00Z")])?;
+        wired.send(&[tank, usb.healed("2026-01-05T02:20:00Z")])?;
         wired.chat.wait_for("the same again", |message| {
             message.id == 2 && message.text().contains("tank")
         })?;

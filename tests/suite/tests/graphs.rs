@@ -128,7 +128,7 @@ fn each_target_gets_the_graph_with_the_threshold_of_the_alert() -> Result<()> {
         letter.raw
     );
     router.post(&body(
-        &[hot("pi", ""), worse].map(|alert| alert.over("2026-01-05T02:20:00Z")),
+        &[hot("pi", ""), worse].map(|alert| alert.healed("2026-01-05T02:20:00Z")),
     ))?;
     let ended = discord.wait_for_message("the end", DEFAULT_TIMEOUT, |one| {
         one.id == message.id && one.content().starts_with('✅')

@@ -65,7 +65,7 @@ fn an_alert_that_ended_during_a_restart_of_alertmanager_is_closed() -> Result<()
     let is_over = |name: &str| {
         peer.messages()
             .into_iter()
-            .any(|message| message.content().starts_with('✅') && message.content().contains(name))
+            .any(|message| message.content().starts_with('⚪') && message.content().contains(name))
     };
     until("the end of PoolDegraded", Duration::from_secs(240), || {
         is_over("PoolDegraded").then_some(())

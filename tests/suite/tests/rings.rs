@@ -79,7 +79,7 @@ fn a_flapping_alert_rings_a_few_times() -> Result<()> {
     let lines: Vec<_> = rang.iter().map(Message::first_content).collect();
     assert!((2..=4).contains(&rang.len()), "{lines:#?}");
     assert!(
-        lines.iter().all(|line| !line.contains('✅')),
+        lines.iter().all(|line| !line.contains(['✅', '⚪'])),
         "an end makes no sound: {lines:#?}"
     );
     Ok(())

@@ -56,7 +56,7 @@ fn each_alert_rings_once_though_a_copy_comes_after_its_end() -> Result<()> {
     send(&first, "thor", FIRES)?;
     let told = wait("the alert of the first", "thor", '🔴')?;
     send(&first, "thor", OVER)?;
-    wait("its end", "thor", '✅')?;
+    wait("its end", "thor", '⚪')?;
     // The router's own page is a target too, and edits its message a few seconds later.
     until("every target to know the end", DEFAULT_TIMEOUT, || {
         let page = router.page().ok()?;
@@ -73,7 +73,7 @@ fn each_alert_rings_once_though_a_copy_comes_after_its_end() -> Result<()> {
     };
     edited('🔴').with_context(|| format!("the late copy is shown\n{}", router.log()))?;
     send(&second, "thor", OVER)?;
-    edited('✅').with_context(|| router.log())?;
+    edited('⚪').with_context(|| router.log())?;
     let rang: Vec<Message> = peer.messages().into_iter().filter(Message::rang).collect();
     let lines: Vec<_> = rang.iter().map(Message::first_content).collect();
     assert_eq!(lines.len(), 2, "one for each host: {lines:#?}");

@@ -28,7 +28,6 @@ pub(super) enum Change {
     Fired,
     Refired,
     Resolved,
-    Gone,
     Outdated,
     BeforeStart,
     Dropped,
@@ -41,10 +40,6 @@ impl Change {
             Self::Fired => (DecisionKind::Fired, "the alert fires"),
             Self::Refired => (DecisionKind::Refired, "the alert fires again"),
             Self::Resolved => (DecisionKind::Resolved, "the sender reports its end"),
-            Self::Gone => (
-                DecisionKind::Resolved,
-                "the sender no longer has it, and never reported its end",
-            ),
             Self::Outdated => (
                 DecisionKind::Ignored,
                 "the webhook is older than what is known about the alert",
@@ -84,7 +79,6 @@ impl Changes {
             Change::Fired,
             Change::Refired,
             Change::Resolved,
-            Change::Gone,
         ]
         .iter()
         .any(|change| self.alerts.contains_key(change))
@@ -96,7 +90,6 @@ impl Changes {
             (Change::Fired, ""),
             (Change::Refired, " again"),
             (Change::Resolved, " over"),
-            (Change::Gone, " over (its end was never reported)"),
         ];
         for (change, suffix) in suffixes {
             if let Some(keys) = self.alerts.get(&change) {

@@ -187,7 +187,6 @@ impl GroupUpdate<'_, '_> {
                 Effect::NewSubject(_) if !fired_before => Change::Fired,
                 Effect::New if alert.status == Status::Firing => Change::Refired,
                 Effect::Refire(_) | Effect::NewSubject(_) | Effect::Supersede(_) => Change::Refired,
-                Effect::End(_) if self.received.is_inferred => Change::Gone,
                 Effect::New | Effect::End(_) | Effect::EndUnseen(_) => Change::Resolved,
                 Effect::Outdated => Change::Outdated,
                 Effect::BeforeStart => Change::BeforeStart,
@@ -225,11 +224,10 @@ impl GroupUpdate<'_, '_> {
         (group.truncated_alerts, group.dropped_alerts) = missing;
         merge::mark_absent(group, webhook);
         // Alertmanager sends no alert that is silenced.
-        let is_sent = !self.received.is_inferred
-            && webhook
-                .alerts
-                .iter()
-                .any(|alert| alert.status == Status::Firing);
+        let is_sent = webhook
+            .alerts
+            .iter()
+            .any(|alert| alert.status == Status::Firing);
         let is_sent_again = is_sent && group.suppression.take().is_some();
         // A group that a dropped alert has opened again counts as changed once, not with every
         // webhook.

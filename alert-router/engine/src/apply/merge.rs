@@ -77,9 +77,7 @@ impl Merge {
             }
             Effect::Supersede(index) | Effect::EndUnseen(index) => {
                 group.alerts[index].resolve(self.at, alert.starts_at);
-                if alert.status == Status::Firing {
-                    group.alerts[index].certainty_mut().ending = Ending::NoLongerReported;
-                }
+                group.alerts[index].certainty_mut().ending = Ending::NoLongerReported;
                 self.add(group, alert);
             }
             Effect::New => self.add(group, alert),

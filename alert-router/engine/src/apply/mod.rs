@@ -60,8 +60,6 @@ pub(crate) struct ReceivedWebhook<'a> {
     pub(crate) sender: &'a str,
     pub(crate) delivery: &'a DeliveryId,
     pub(crate) webhook: &'a Webhook,
-    /// The sender has not sent it: it is what its API says.
-    pub(crate) is_inferred: bool,
 }
 
 /// Applies an event; returns the decisions in the order in which they were made.
@@ -93,7 +91,6 @@ pub(crate) fn apply(
                     sender: source,
                     delivery,
                     webhook,
-                    is_inferred: false,
                 },
             );
         }

@@ -189,7 +189,6 @@ impl State {
             sender: OWN_SENDER,
             delivery: &DeliveryId::default(),
             webhook: &webhook,
-            is_inferred: false,
         };
         self.receive_alerts(
             context,

@@ -218,7 +218,7 @@ impl State {
         let ended: Vec<AlertKey> = ended.map(|alert| alert_key(alert)).collect();
         // The events of a release that believed every end are replayed.
         if self.knows_unknown {
-            self.record_ends(&group, &ended.iter().collect(), received.is_inferred);
+            self.record_ends(&group, &ended.iter().collect(), false);
         }
         if group.open {
             group.maintenance_until = self.maintenance_until(&group, context.policy, at);

@@ -50,7 +50,7 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
                 Some("The subject of this alert was removed. No data has shown that it is healthy.")
             }
             Ending::NoLongerReported => Some(
-                "Prometheus no longer reports this alert, and no data has shown that the fault is gone. Check it yourself.",
+                "This alert is no longer reported, and no data has shown that the fault is gone. Check it yourself.",
             ),
         };
     }

@@ -26,6 +26,9 @@ pub(crate) struct Certainty {
     pub(crate) replica_id: Option<u64>,
     /// The time of its own newest evidence, by the sender's clock.
     pub(crate) evaluated: Timestamp,
+    /// The shortest time between two evaluations that its evidence has named, in seconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) interval: Option<u16>,
     /// The time of the newest Watchdog alert that said whether it has data, by the sender's clock.
     pub(crate) reported: Timestamp,
     /// The processes of Prometheus that have said that it has no data now, each by its start.

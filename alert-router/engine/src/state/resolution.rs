@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use super::certainty::{Certainty, Doubt, Ending, Reason, Scraped};
 use super::{Group, TrackedAlert};
 use crate::time::Timestamp;
+use crate::webhook::grafana;
 
 impl TrackedAlert {
     /// What is known besides its status; the default if nothing is stored.
@@ -50,10 +51,16 @@ impl TrackedAlert {
             .is_some_and(|doubt| doubt.reason == Reason::Lost)
     }
 
+    pub(crate) fn is_grafanas_test(&self) -> bool {
+        grafana::is_test(|name| self.labels.get(name))
+    }
+
     /// When its sender reported its end, by the router's clock. The end of another project's alert
     /// may be confirmed only minutes later, and it counts as firing until then.
     pub(crate) fn end_reported_at(&self) -> Option<Timestamp> {
         match self.certainty().doubt {
+            // It is lost from its beginning, so that it ends by itself.
+            _ if self.firing && self.is_grafanas_test() => None,
             // An alert with evidence is lost only if it has expired, which is no end.
             Some(doubt) if doubt.reason == Reason::Lost && self.evidence_id().is_none() => {
                 Some(doubt.noticed_at)

@@ -46,8 +46,8 @@ pub(crate) struct Evidence<'a> {
     /// When the fault was last seen.
     pub(crate) last_seen: Timestamp,
     pub(crate) id: &'a str,
-    /// The time between the last two evaluations.
-    interval: Option<Duration>,
+    /// The seconds between the last two evaluations.
+    interval: Option<u16>,
 }
 
 impl<'a> Evidence<'a> {
@@ -58,19 +58,23 @@ impl<'a> Evidence<'a> {
         let seconds =
             lines.find_map(|line| line.trim().strip_prefix("interval ")?.parse::<u16>().ok());
         Some(Self {
-            interval: seconds
-                .filter(|seconds| *seconds > 0)
-                .map(|seconds| Duration::from_secs(seconds.into())),
+            interval: seconds.filter(|seconds| *seconds > 0),
             ..first
         })
     }
 
+    /// The shorter of its interval and a known one, in seconds. A busy Prometheus skips
+    /// evaluations, so only the shortest interval is the configured one.
+    pub(crate) fn shortest_interval(&self, known: Option<u16>) -> Option<u16> {
+        self.interval.into_iter().chain(known).min()
+    }
+
     /// Whether an end at this time is that of the next evaluation. Alertmanager lets an alert
-    /// expire after four or more.
-    pub(crate) fn is_ended_by_rule(&self, ends_at: Timestamp) -> bool {
+    /// expire after four or more configured intervals.
+    pub(crate) fn is_ended_by_rule(&self, ends_at: Timestamp, known_interval: Option<u16>) -> bool {
         let longest = self
-            .interval
-            .map(|interval| 3 * interval + Duration::from_millis(500));
+            .shortest_interval(known_interval)
+            .map(|seconds| Duration::from_millis(3000 * u64::from(seconds) + 500));
         ends_at.since(self.evaluated)
             <= longest.map_or(NEXT_EVALUATION, |longest| longest.min(NEXT_EVALUATION))
     }
@@ -210,7 +214,7 @@ mod tests {
             let by_rule = |seconds: i64| {
                 Evidence::of(&alert)
                     .unwrap()
-                    .is_ended_by_rule(Timestamp::from_secs(1000 + seconds))
+                    .is_ended_by_rule(Timestamp::from_secs(1000 + seconds), None)
             };
             assert_eq!(
                 [by_rule(latest), by_rule(latest + 1)],

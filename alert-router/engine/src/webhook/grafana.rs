@@ -1,9 +1,20 @@
-//! Grafana's alerts about a rule that it cannot evaluate (its package `ngalert`). They have the
-//! annotations of that rule, which describe a fault that nobody has seen.
+//! What is special about the alerts of Grafana (its package `ngalert`, and `grafana/alerting`).
 
 use super::{Alert, Labels};
 
-/// The annotations to show instead of those of the rule; `None` for any other alert.
+/// Whether Grafana has ended an alert for another reason than health: its series or its data is
+/// missing, or its rule was paused, changed or deleted.
+pub(crate) fn has_not_recovered(alert: &Alert) -> bool {
+    alert.annotations.contains_key("grafana_state_reason")
+}
+
+/// Whether the labels are those of the alert that the button *Test* sends. No end follows it.
+pub(crate) fn is_test<'a>(label: impl Fn(&str) -> Option<&'a str>) -> bool {
+    label("alertname") == Some("TestAlert") && label("instance") == Some("Grafana")
+}
+
+/// An alert about a rule that cannot be evaluated has the annotations of that rule, which describe
+/// a fault that nobody has seen. These are shown instead; `None` for any other alert.
 pub(crate) fn annotations(alert: &Alert) -> Option<Labels> {
     let problem = match alert.labels.get("alertname")?.as_str() {
         "DatasourceError" => "Grafana cannot read its data",

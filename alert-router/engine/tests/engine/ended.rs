@@ -48,12 +48,12 @@ fn after_the_cause(severity: &str) -> House {
     house.send(&cause()).send(&consequence(severity));
     house.run(10, &[]).send(&over(&cause())).run(2, &[]);
     house.send(&over(&consequence(severity)));
-    // The cause has no scrape target, so its own end is believed first.
+    // The cause has no scrape target, so it ends first.
     let questions = house.world.engine.scrape_questions().into_iter();
     let of_cause = questions.filter(|asked| !format!("{asked:?}").contains("TargetDown"));
     let answers: Vec<_> = of_cause.map(|asked| (asked, Scrape::NoTarget)).collect();
     house.store(Engine::event_for_scrapes(&answers)).run(1, &[]);
-    assert!(house.marks().ends_with('✅'));
+    assert!(house.marks().ends_with('⚪'));
     house
 }
 

@@ -143,6 +143,7 @@ fn an_end_says_how_long_it_was() {
         Status::Resolved,
         Some(START.after(std::time::Duration::from_secs(900))),
     );
+    ended = proven(&ended);
     assert_eq!(
         line_of(std::slice::from_ref(&ended)),
         "✅ cleared after 15 min: odin: pool tank DEGRADED"
@@ -425,7 +426,7 @@ fn an_alert_that_fires_twice_is_counted_once() {
     };
     world.receive(hook("a", std::slice::from_ref(&first)));
     world.deliver_next(&mail());
-    world.wait(60).receive(hook("a", &[over(&first)]));
+    world.wait(60).receive(hook("a", &[healed(&first)]));
     world
         .wait(60)
         .receive(hook("a", std::slice::from_ref(&again)));
@@ -437,7 +438,7 @@ fn an_alert_that_fires_twice_is_counted_once() {
         "{}",
         world.line(&notification)
     );
-    world.wait(600).receive(hook("a", &[over(&again)]));
+    world.wait(600).receive(hook("a", &[healed(&again)]));
     let notification = world.deliver_next(&mail());
     assert!(
         world
@@ -456,8 +457,12 @@ fn fixture(name: &str) -> Preview {
         "foreign" => include_str!("../../fixtures/webhooks/alertmanager-0.34-foreign.json"),
         _ => include_str!("../../fixtures/webhooks/grafana-12-firing.json"),
     };
+    let mut webhook = parse(text.as_bytes(), &Limits::default()).unwrap();
+    if name == "over" {
+        webhook.alerts = webhook.alerts.iter().map(proven).collect();
+    }
     preview(
-        &parse(text.as_bytes(), &Limits::default()).unwrap(),
+        &webhook,
         "am",
         START.after(std::time::Duration::from_secs(900)),
     )
@@ -524,7 +529,7 @@ fn one_episode() {
     world.wait(600).receive(hook(
         "a",
         &[
-            over(&warning("tank")),
+            healed(&warning("tank")),
             critical("backup"),
             critical("photos"),
         ],
@@ -532,7 +537,7 @@ fn one_episode() {
     send(&mut world);
     world.wait(600).receive(hook(
         "a",
-        &[over(&critical("backup")), over(&critical("photos"))],
+        &[healed(&critical("backup")), healed(&critical("photos"))],
     ));
     send(&mut world);
     send(&mut world);

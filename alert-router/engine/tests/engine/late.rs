@@ -37,7 +37,7 @@ fn fired_and_over_while_nobody_could_be_told_is_told_once() {
     fails(&mut world, "Discord 503");
     world
         .wait(15 * MINUTE - 60)
-        .receive(hook("a", &[over(&critical("tank"))]))
+        .receive(hook("a", &[healed(&critical("tank"))]))
         .wait(10 * MINUTE);
     let notification = world.deliver_next(&discord());
     assert_eq!(notification.kind, Kind::ResolvedLate);
@@ -56,7 +56,7 @@ fn what_fires_again_before_its_end_was_told_goes_on_in_the_same_episode() {
     let first = world.deliver_next(&discord());
     world
         .wait(60)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     fails(&mut world, "Discord 503");
     world.wait(600).receive(hook(
         "a",
@@ -74,7 +74,7 @@ fn what_fires_again_before_its_end_was_told_goes_on_in_the_same_episode() {
     );
     world.wait(60).receive(hook(
         "a",
-        &[over(&alert("ZfsPoolDegraded", "critical", "tank", 500))],
+        &[healed(&alert("ZfsPoolDegraded", "critical", "tank", 500))],
     ));
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
 }
@@ -84,7 +84,9 @@ fn a_warning_that_fires_again_before_its_end_was_told_rings_again() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[warning("tank")]));
     world.deliver_next(&discord());
-    world.wait(60).receive(hook("a", &[over(&warning("tank"))]));
+    world
+        .wait(60)
+        .receive(hook("a", &[healed(&warning("tank"))]));
     world.wait(600).receive(hook(
         "a",
         &[alert("ZfsPoolDegraded", "warning", "tank", 500)],

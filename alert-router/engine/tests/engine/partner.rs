@@ -620,7 +620,7 @@ fn an_end_without_evidence_waits_for_the_other_prometheus() {
         ..over(&tank)
     };
     for (alert, minutes) in [(&tank, 2), (&expired, 2), (&tank, 2), (&expired, 4)] {
-        assert_eq!(pair.told(&mail(), "✅"), []);
+        assert_eq!(pair.told(&mail(), "⚪"), []);
         pair.receive("g", std::slice::from_ref(alert));
         for _ in 0..minutes {
             pair.receive("w", &watchdog(pair.now())).run(60);
@@ -714,7 +714,7 @@ fn a_router_that_was_frozen_or_cut_off_tells_no_end_that_is_none() {
                 .run(600)
                 .sent
                 .iter()
-                .any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank")),
+                .any(|sent| sent.line.starts_with(['✅', '⚪']) && sent.line.contains("tank")),
             "{:#?}",
             pair.sent
         );
@@ -764,7 +764,7 @@ fn the_return_of_a_machine_that_was_cut_off_tells_only_a_true_end() {
         let shows_end = pair
             .sent
             .iter()
-            .any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank"));
+            .any(|sent| sent.line.starts_with(['✅', '⚪']) && sent.line.contains("tank"));
         assert_eq!(
             shows_end, !lasts,
             "{away} away for {minutes} min: {:#?}",
@@ -1040,7 +1040,7 @@ proptest! {
         }
         for first in on_discord().filter(|sent| sent.kind == Kind::Firing) {
             let last = on_discord().rfind(|sent| sent.id == first.id).unwrap();
-            prop_assert!(last.line.starts_with('✅'), "{last:?} in {:#?}", pair.sent);
+            prop_assert!(last.line.starts_with(['✅', '⚪']), "{last:?} in {:#?}", pair.sent);
         }
         for Router { world, view, .. } in &pair.routers {
             prop_assert_eq!(world.engine.event_for_partner(view), None);

@@ -8,7 +8,7 @@ use std::time::Duration;
 use gjallarhorn_engine::{Alert, Labels, Preview, Status, preview};
 use serde::Deserialize;
 
-use crate::support::{START, hook};
+use crate::support::{START, hook, proven};
 
 #[derive(Deserialize)]
 struct Sets {
@@ -134,7 +134,7 @@ fn shown(alerts: &[Alert]) -> Preview {
     .unwrap()
 }
 
-/// The message of their end; `None` of infos, whose end is not told.
+/// The message of an end that is proven; `None` of infos, whose end is not told.
 fn end(alerts: &[Alert]) -> Option<Preview> {
     let ends_at = Some(START.after(Duration::from_secs(900)));
     let over = alerts.iter().map(|alert| Alert {
@@ -143,7 +143,7 @@ fn end(alerts: &[Alert]) -> Option<Preview> {
         ..alert.clone()
     });
     preview(
-        &hook("g", &over.collect::<Vec<_>>()),
+        &hook("g", &over.map(|alert| proven(&alert)).collect::<Vec<_>>()),
         "am",
         START.after(Duration::from_secs(900)),
     )

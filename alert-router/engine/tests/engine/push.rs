@@ -70,7 +70,7 @@ fn infos_are_gathered_and_never_ring() {
     let notification = world.deliver_next(&mail());
     assert_eq!(world.mail(&notification).importance, Importance::Low);
     world
-        .receive(hook("a", &[over(&info("tank"))]))
+        .receive(hook("a", &[healed(&info("tank"))]))
         .wait(2 * HOUR);
     assert_eq!(
         world.deliver_all(&discord()),
@@ -204,7 +204,7 @@ fn a_part_that_ends_is_an_edit_only() {
     world.deliver_next(&mail());
     world
         .wait(30)
-        .receive(hook("a", &[over(&critical("tank")), critical("backup")]));
+        .receive(hook("a", &[healed(&critical("tank")), critical("backup")]));
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit]);
     assert_eq!(world.deliver_all(&mail()), []);
 }
@@ -217,7 +217,7 @@ fn the_end_of_a_critical_turns_the_card_and_says_one_silent_line() {
     let root = world.deliver_next(&mail());
     world
         .wait(840)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     let edit = world.deliver_next(&discord());
     assert_eq!(
         (edit.kind, world.discord(&edit).embed.unwrap().color),
@@ -253,7 +253,9 @@ fn the_end_of_a_warning_is_an_edit_only() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[warning("tank")]));
     world.deliver_next(&discord());
-    world.wait(60).receive(hook("a", &[over(&warning("tank"))]));
+    world
+        .wait(60)
+        .receive(hook("a", &[healed(&warning("tank"))]));
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit]);
 }
 
@@ -265,7 +267,7 @@ fn a_fire_after_the_end_is_a_new_episode() {
     let first = world.deliver_next(&mail());
     world
         .wait(60)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     world.deliver_all(&discord());
     world.deliver_all(&mail());
     world.wait(600).receive(hook(
@@ -318,11 +320,11 @@ fn what_the_sender_no_longer_speaks_of_is_not_reminded() {
     world.deliver_all(&discord());
     world
         .wait(60)
-        .receive(hook("a", &[over(&critical("backup"))]));
+        .receive(hook("a", &[healed(&critical("backup"))]));
     world.deliver_all(&discord());
     world
         .wait(5 * HOUR)
-        .receive(hook("a", &[over(&critical("backup"))]));
+        .receive(hook("a", &[healed(&critical("backup"))]));
     assert!(
         !world.deliver_all(&discord()).contains(&Kind::Reminder),
         "tank is silenced"
@@ -434,7 +436,7 @@ fn a_storm_is_one_message_with_the_full_list_and_criticals_first() {
         let severity = if n % 3 == 0 { "critical" } else { "warning" };
         world.receive(hook(
             &format!("g{n}"),
-            &[over(&alert("Down", severity, &format!("p{n}"), n))],
+            &[healed(&alert("Down", severity, &format!("p{n}"), n))],
         ));
     }
     let told = world.deliver_all(&discord());
@@ -484,7 +486,7 @@ fn a_new_target_is_sent_what_fires() {
     ] {
         world.receive(hook(key, &[alert]));
     }
-    world.receive(hook("d", &[over(&critical("d"))]));
+    world.receive(hook("d", &[healed(&critical("d"))]));
     world.deliver_all(&discord());
     world.deliver_all(&mail());
     let (mut renamed, new) = (policy(), gjallarhorn_engine::TargetName("phone".to_owned()));
@@ -522,7 +524,7 @@ fn the_end_of_an_alert_from_a_digest_is_a_mail_of_its_own() {
         world.receive(hook(key, &[warning(key)]));
     }
     assert!(matches!(world.deliver_next(&mail()).kind, Kind::Digest(_)));
-    world.wait(600).receive(hook("a", &[over(&warning("a"))]));
+    world.wait(600).receive(hook("a", &[healed(&warning("a"))]));
     let end = world.deliver_next(&mail());
     let message = world.mail(&end);
     assert_eq!(

@@ -16,7 +16,7 @@ fn a_late_copy_after_the_end_was_sent_does_not_ring() {
     world.deliver_all(&mail());
     world
         .wait(60)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     world.deliver_all(&discord());
     world.deliver_all(&mail());
     world.wait(60).receive(hook("a", &[critical("tank")]));
@@ -25,7 +25,7 @@ fn a_late_copy_after_the_end_was_sent_does_not_ring() {
     assert_eq!(world.deliver_all(&mail()), []);
     world
         .wait(90)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     let edits = world.deliver_all(&discord());
     assert!(edits.iter().all(|kind| *kind == Kind::Edit), "{edits:?}");
     world.wait(HOUR);
@@ -38,7 +38,7 @@ fn a_late_copy_after_the_end_was_sent_does_not_ring() {
 #[test]
 fn a_late_copy_of_what_was_only_heard_to_be_over_does_not_ring() {
     let mut world = World::new(policy());
-    world.receive(hook("a", &[over(&critical("tank"))]));
+    world.receive(hook("a", &[healed(&critical("tank"))]));
     assert_eq!(world.deliver_all(&discord()), [Kind::ResolvedLate]);
     world.deliver_all(&mail());
     world.wait(20).receive(hook("a", &[critical("tank")]));
@@ -58,7 +58,7 @@ fn the_same_start_rings_again_if_it_stays() {
     world.deliver_all(&discord());
     world
         .wait(60)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     world.deliver_all(&discord());
     world.deliver_all(&mail());
     world.wait(60).receive(hook("a", &[critical("tank")]));
@@ -83,7 +83,7 @@ fn flap(world: &mut World, times: i64, every: u64) -> Vec<String> {
         let firing = alert("ZfsPoolDegraded", "critical", "tank", offset);
         for webhook in [
             hook("a", std::slice::from_ref(&firing)),
-            hook("a", &[over(&firing)]),
+            hook("a", &[healed(&firing)]),
         ] {
             world.receive(webhook);
             while let Some(notification) = world.start(&discord()) {
@@ -151,7 +151,7 @@ fn an_alert_whose_start_moves_back_is_closed() {
     world
         .wait(300)
         .receive(hook("a", std::slice::from_ref(&earlier)));
-    world.wait(300).receive(hook("a", &[over(&earlier)]));
+    world.wait(300).receive(hook("a", &[healed(&earlier)]));
     assert_eq!(world.decided(DecisionKind::Closed), 1);
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
 }
@@ -184,7 +184,7 @@ fn no_news_for_days_is_not_an_end() {
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Firing);
     world
         .wait(60)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     let end = world.deliver_next(&discord());
     assert!(world.line(&end).starts_with('✅'), "{}", world.line(&end));
 }
@@ -196,7 +196,7 @@ fn one_alert_that_fired_twice_is_one_alert() {
     world.deliver_all(&discord());
     world
         .wait(60)
-        .receive(hook("a", &[over(&critical("tank"))]));
+        .receive(hook("a", &[healed(&critical("tank"))]));
     world.deliver_next(&discord());
     let second = alert("ZfsPoolDegraded", "critical", "tank", 600);
     world
@@ -208,7 +208,7 @@ fn one_alert_that_fired_twice_is_one_alert() {
         "🔴 again: odin: pool tank DEGRADED, can lose 0 more disks"
     );
     world.deliver_all(&discord());
-    world.wait(600).receive(hook("a", &[over(&second)]));
+    world.wait(600).receive(hook("a", &[healed(&second)]));
     let end = world.deliver_next(&discord());
     assert!(!world.line(&end).contains("more"), "{}", world.line(&end));
 }

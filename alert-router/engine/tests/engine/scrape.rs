@@ -31,7 +31,7 @@ impl House {
         self.store(self.world.engine.event_for_prometheus(is_asked))
     }
 
-    fn scrape(&mut self, answer: Scrape) -> &mut Self {
+    pub(crate) fn scrape(&mut self, answer: Scrape) -> &mut Self {
         let answers: Vec<_> = self
             .world
             .engine
@@ -57,15 +57,15 @@ fn ended() -> House {
 }
 
 #[test]
-fn an_end_is_believed_if_the_target_is_up_or_unknown_to_prometheus() {
-    for answer in [Scrape::Healthy, Scrape::NoTarget] {
+fn an_end_is_a_recovery_only_if_prometheus_has_the_target_and_it_is_up() {
+    for (answer, marks) in [(Scrape::Healthy, "✅ ✅"), (Scrape::NoTarget, "⚪ ⚪")] {
         let mut house = ended();
         assert_eq!(
             house.run(3, &[]).take(),
             NOTHING,
             "Prometheus was not asked yet"
         );
-        assert_eq!(house.scrape(answer).marks(), "✅ ✅");
+        assert_eq!(house.scrape(answer).marks(), marks);
     }
 }
 
@@ -138,7 +138,7 @@ fn an_alert_whose_target_stays_gone_or_whose_prometheus_does_not_answer_is_no_lo
 
 #[test]
 fn an_alert_that_waits_when_prometheus_is_taken_out_of_the_configuration_ends() {
-    assert_eq!(ended().ask_prometheus(false).run(2, &[]).marks(), "✅ ✅");
+    assert_eq!(ended().ask_prometheus(false).run(2, &[]).marks(), "⚪ ⚪");
     assert_eq!(
         ended()
             .scrape(Scrape::Down)
@@ -173,10 +173,11 @@ fn prometheus_is_not_asked_about_an_alert_without_a_target_or_with_evidence() {
     summed
         .labels
         .retain(|name, _| !["job", "instance"].contains(&name.as_str()));
-    for alert in [summed, seen(&volume(), "fault", START, START)] {
+    let with_evidence = seen(&volume(), "fault", START, START);
+    for (alert, marks) in [(summed, "⚪ ⚪"), (with_evidence, "✅ ✅")] {
         let mut house = House::new(policy());
         house.ask_prometheus(true).send(&alert).take();
-        assert_eq!(house.send(&over(&alert)).run(2, &[]).marks(), "✅ ✅");
+        assert_eq!(house.send(&over(&alert)).run(2, &[]).marks(), marks);
     }
 }
 

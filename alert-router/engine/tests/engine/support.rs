@@ -133,6 +133,13 @@ impl World {
             .filter(|alert| alert.status == Status::Resolved)
         {
             alert.ends_at.get_or_insert(self.now);
+            if alert
+                .annotations
+                .get("evidence")
+                .is_some_and(String::is_empty)
+            {
+                *alert = proven(alert);
+            }
         }
         self.deliveries += 1;
         let delivery = DeliveryId(format!("d{}", self.deliveries));
@@ -265,7 +272,26 @@ pub(crate) fn info(pool: &str) -> Alert {
     alert("ZfsPoolDegraded", "info", pool, -60)
 }
 
-/// The same alert, over when it is received.
+/// The same alert, which a rule of this project ends when it is received.
+pub(crate) fn healed(alert: &Alert) -> Alert {
+    let mut alert = over(alert);
+    // `World::receive` knows the time.
+    alert
+        .annotations
+        .insert("evidence".to_owned(), String::new());
+    alert
+}
+
+/// An alert that has ended, with the evidence that its rule has ended it.
+pub(crate) fn proven(alert: &Alert) -> Alert {
+    let mut alert = alert.clone();
+    let at = alert.ends_at.unwrap().secs();
+    let evidence = format!("fault {at} {at} {}", alert.fingerprint);
+    alert.annotations.insert("evidence".to_owned(), evidence);
+    alert
+}
+
+/// The same alert, over when it is received. Nothing says why.
 pub(crate) fn over(alert: &Alert) -> Alert {
     Alert {
         status: Status::Resolved,

@@ -2,8 +2,8 @@
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Engine, Importance, InhibitRule, Kind, Matcher, Next, Policy, Status,
-    TargetName, Timestamp,
+    Alert, DecisionKind, Engine, Importance, InhibitRule, Kind, Matcher, Next, Policy, Scrape,
+    Status, TargetName, Timestamp,
 };
 
 use crate::support::*;
@@ -364,10 +364,11 @@ fn a_restart_of_prometheus_is_no_message() {
         house.send(&at(&again, house.world.now)).run(30, &[]);
         assert_eq!(house.take(), NOTHING);
         let end = over(&at(&again, house.world.now));
-        assert_eq!(
-            house.send(&end).run(1, &[]).take(),
-            ["✅ odin: pool tank ONLINE again after 38 min"; 2]
-        );
+        let line = match with_evidence {
+            true => "✅ odin: pool tank ONLINE again after 38 min",
+            false => "⚪ odin: no longer reported, last seen: pool tank SUSPENDED, 2 disks gone",
+        };
+        assert_eq!(house.send(&end).run(1, &[]).take(), [line; 2]);
         assert_eq!(
             house.send(&end).run(5, &[]).take(),
             NOTHING,
@@ -443,6 +444,7 @@ fn what_prometheus_does_not_bring_back_is_no_longer_reported() {
         };
         let mut house = House::new(policy());
         house
+            .ask_prometheus(true)
             .send(&alert)
             .kill_prometheus(&[alert])
             .pass(outage)
@@ -450,6 +452,9 @@ fn what_prometheus_does_not_bring_back_is_no_longer_reported() {
             .run(15, &[])
             .take();
         assert_eq!(house.world.engine.unknown_alerts(), 1);
+        if !with_evidence {
+            house.scrape(Scrape::Healthy);
+        }
         assert_eq!(house.run(2, &[]).marks(), format!("{mark} {mark}"));
     }
 }
@@ -566,6 +571,37 @@ fn an_alert_that_expired_before_it_was_received_is_not_called_over() {
     assert_eq!(house.marks(), "RING🔴 ❔");
 }
 
+/// With `--rules.alert.resend-delay=5s`, an alert expires 20 seconds after its evaluation.
+#[test]
+fn a_late_evaluation_is_no_recovery() {
+    let evaluated = |at: Timestamp, interval: u32| {
+        let mut alert = seen(&suspended(), "fault", at, at);
+        let evidence = alert.annotations.get_mut("evidence").unwrap();
+        *evidence = format!("{evidence}\ninterval {interval}");
+        alert
+    };
+    for (ends_after, marks) in [(5, "✅ ✅"), (20, "")] {
+        let mut house = House::new(policy());
+        house.send(&evaluated(START, 5)).pass(60).take();
+        let late = evaluated(house.world.now, 15);
+        house.send(&late).pass(ends_after).send(&over(&late));
+        assert_eq!(house.pass(30).marks(), marks);
+    }
+}
+
+#[test]
+fn an_end_with_another_start_is_no_recovery_either() {
+    for offset in [-600, 5] {
+        let mut house = House::without_watchdog(policy());
+        house.send(&suspended()).pass(60).take();
+        let end = Alert {
+            starts_at: ago(START, -offset),
+            ..over(&suspended())
+        };
+        assert_eq!(house.send(&end).pass(30).marks(), "⚪ ⚪", "{offset}");
+    }
+}
+
 #[test]
 fn the_end_of_another_projects_alert_takes_at_most_two_minutes() {
     let foreign = alert("Watchdog", "none", "tank", -9000);
@@ -573,10 +609,10 @@ fn the_end_of_another_projects_alert_takes_at_most_two_minutes() {
     house.send(&suspended()).pass(10).take();
     assert_eq!(
         house.send(&over(&suspended())).marks(),
-        "✅ ✅",
-        "a sender without a Watchdog is believed"
+        "⚪ ⚪",
+        "without a Watchdog there is nothing to wait for"
     );
-    for (watchdog_ends, marks) in [(false, "✅ ✅"), (true, "")] {
+    for (watchdog_ends, marks) in [(false, "⚪ ⚪"), (true, "")] {
         let mut house = House::without_watchdog(policy());
         house.send(&foreign).send(&suspended()).pass(600).take();
         let status = if watchdog_ends {

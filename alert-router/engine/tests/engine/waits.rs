@@ -58,7 +58,8 @@ fn alerts_about_the_routers_absence_get_no_message_if_they_end_after_its_start()
     let other = alert(&world, other, "home: wiki is down");
     fire(&mut world, &other);
     assert_eq!(messages(&mut world, 16 * MINUTE), ["🟠 home: wiki is down"]);
-    all.iter().for_each(|alert| fire(&mut world, &over(alert)));
+    all.iter()
+        .for_each(|alert| fire(&mut world, &healed(alert)));
     assert_eq!(messages(&mut world, HOUR), [""; 0]);
 }
 
@@ -91,7 +92,7 @@ fn a_warning_about_pods_waits_five_minutes_after_the_routers_return() {
     fire(&mut world, &ends);
     fire(&mut world, &stays);
     assert_eq!(messages(&mut world, 3 * MINUTE), [""; 0]);
-    fire(&mut world, &over(&ends));
+    fire(&mut world, &healed(&ends));
     let lines = messages(&mut world, 3 * MINUTE);
     assert_eq!(lines, ["🟠 home: KubePodNotReady"]);
 }
@@ -179,7 +180,7 @@ fn hosts_that_go_away_with_their_cluster_ring_once_and_one_that_stays_away_rings
                     },
                 );
             } else {
-                fire(&mut world, &over(alert));
+                fire(&mut world, &healed(alert));
             }
         }
         let both = ["am", "cluster"];
@@ -201,7 +202,7 @@ fn the_end_comes_when_the_last_host_is_back() {
         messages(&mut world, 20);
     }
     for (alert, ends) in down.iter().zip([0, 0, 1]) {
-        fire(&mut world, &over(alert));
+        fire(&mut world, &healed(alert));
         let lines = watched(&mut world, &both, 3);
         assert_eq!(lines.len(), ends, "{lines:?}");
         assert!(lines.iter().all(|line| line.starts_with('✅')));
@@ -264,7 +265,7 @@ fn a_node_that_returns_with_the_router_gets_no_message_and_another_one_does() {
         1,
         "a lost disk does not wait"
     );
-    fire(world.wait(2 * MINUTE), &over(&own));
+    fire(world.wait(2 * MINUTE), &healed(&own));
     let lines = messages(&mut world, 4 * MINUTE);
     assert_eq!(lines, ["🔴 pi-2: exporter is not responding"]);
 }

@@ -43,7 +43,7 @@ pub(super) fn alert(pool: &str) -> Alert {
 }
 
 fn end_of(pool: &str) -> Alert {
-    alert(pool).over("2026-01-05T03:00:00Z")
+    alert(pool).healed("2026-01-05T03:00:00Z")
 }
 
 /// The file of the first release, after the steps of the upgrade.

@@ -25,7 +25,7 @@ fn lost(pool: &str, disks: &str, hour: u8) -> Alert {
 }
 
 fn repaired(pool: &str, disks: &str, hour: u8) -> Alert {
-    lost(pool, disks, hour).over(&format!("2026-01-05T{hour:02}:40:00Z"))
+    lost(pool, disks, hour).healed(&format!("2026-01-05T{hour:02}:40:00Z"))
 }
 
 /// The part before the upgrade. `growing` loses a second disk, `healed` has its disk back, and

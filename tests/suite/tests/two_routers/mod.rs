@@ -159,7 +159,7 @@ fn an_episode_and_a_maintenance_outlast_the_primary() -> Result<()> {
         .try_for_each(|alert| post(&[&standby], alert))?;
     wait(&phone, &standby, '🔴', "thor")?;
     assert_eq!(
-        wait(&phone, &standby, '✅', "odin")?.id,
+        wait(&phone, &standby, '⚪', "odin")?.id,
         told.id,
         "the primary's message is edited"
     );
@@ -181,7 +181,7 @@ fn an_episode_and_a_maintenance_outlast_the_primary() -> Result<()> {
     assert_eq!(
         lines
             .iter()
-            .filter(|line| line.starts_with('✅') && line.contains("odin"))
+            .filter(|line| line.starts_with('⚪') && line.contains("odin"))
             .count(),
         1,
         "{lines:#?}"

@@ -73,8 +73,9 @@ fn text(version: &Version) -> String {
 }
 
 fn ends<'a>(messages: &'a [Message], pool: &str) -> Vec<&'a Version> {
-    let is_end =
-        |version: &&Version| version.content().starts_with('✅') && text(version).contains(pool);
+    let is_end = |version: &&Version| {
+        version.content().starts_with(['✅', '⚪']) && text(version).contains(pool)
+    };
     messages
         .iter()
         .flat_map(|message| &message.versions)
@@ -255,6 +256,7 @@ impl Story {
         let ends = ends(messages, pool);
         for early in ends
             .iter()
+            .filter(|end| end.content().starts_with('✅'))
             .filter(|end| trouble.ended.is_none_or(|ended| end.at < ended))
         {
             self.tally.false_ends += 1;

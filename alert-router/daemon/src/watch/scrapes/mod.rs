@@ -87,7 +87,7 @@ async fn answer(server: &Api, questions: Vec<ScrapeQuestion>) -> Vec<(ScrapeQues
 }
 
 async fn look(server: &Api) -> Result<Sight, String> {
-    let mut responses: [Vec<api::prometheus::Series>; 4] = Default::default();
+    let mut responses: [Vec<api::prometheus::Series>; 5] = Default::default();
     for (response, query) in responses.iter_mut().zip(sight::QUERIES) {
         *response = api::prometheus::query(server, query).await?;
     }

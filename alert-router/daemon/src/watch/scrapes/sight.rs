@@ -8,13 +8,15 @@ use gjallarhorn_engine::{Identity, Labels, Scrape};
 use crate::api::prometheus::Series;
 use crate::names::{bare, short};
 
-/// The targets of the last hours, those of now, those that are steady, and the alerts. Within three
-/// minutes a target is scraped twice, which a rate needs, and the rules are evaluated after that.
-pub(super) const QUERIES: [&str; 4] = [
+/// The targets of the last hours, those of now, those that are steady, and the alerts of now and of
+/// the last hours. Within three minutes a target is scraped twice, which a rate needs, and the
+/// rules are evaluated after that.
+pub(super) const QUERIES: [&str; 5] = [
     "max_over_time(up[6h])",
     "up",
     "up == 1 and up offset 3m == 1 unless min_over_time(up[3m]) == 0",
     "ALERTS",
+    r#"max_over_time(ALERTS{alertstate="firing"}[6h])"#,
 ];
 
 /// The responses to [`QUERIES`].
@@ -24,6 +26,8 @@ pub(super) struct Sight {
     alerts: Vec<(Labels, bool)>,
     /// The same without the labels of the exporter's pod, for those that have some.
     movable: Vec<(Identity, bool)>,
+    /// The alerts that fired within the last hours.
+    fired: Vec<Labels>,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -36,7 +40,7 @@ struct Target {
 }
 
 impl Sight {
-    pub(super) fn new([lately, now, steady, alerts]: [Vec<Series>; 4]) -> Self {
+    pub(super) fn new([lately, now, steady, alerts, fired]: [Vec<Series>; 5]) -> Self {
         let mut targets: BTreeMap<Labels, Target> = BTreeMap::new();
         for (labels, is_up) in lately.into_iter().map(read) {
             targets.entry(labels).or_default().was_up = is_up;
@@ -58,10 +62,12 @@ impl Sight {
             .iter()
             .filter_map(|(labels, is_pending)| Some((if_movable(labels)?, *is_pending)))
             .collect();
+        let fired = fired.into_iter().map(read).map(with_state);
         Self {
             targets,
             alerts,
             movable,
+            fired: fired.map(|(labels, _)| labels).collect(),
         }
     }
 
@@ -70,6 +76,12 @@ impl Sight {
     pub(super) fn of(&self, alert: &Labels, was_away: bool) -> Scrape {
         let found = self.targets_of(alert);
         let is_own = |labels: &Labels| labels.get("instance") == alert.get("instance");
+        // A similar target says nothing about the alert of another Prometheus.
+        let names_target = alert.contains_key("job")
+            && alert.contains_key("instance")
+            && found.iter().any(|(labels, _)| is_own(labels));
+        let is_from_here =
+            was_away || names_target || self.fired.iter().any(|one| is_same_alert(one, alert));
         let has_stayed = found
             .iter()
             .all(|(labels, target)| is_own(labels) && target.is_steady);
@@ -94,7 +106,7 @@ impl Sight {
             .map(|(_, state)| *state);
         match is_pending.or_else(|| self.is_pending_elsewhere(alert, has_stayed)) {
             Some(true) => Scrape::Pending,
-            _ if targets.is_empty() => Scrape::NoTarget,
+            _ if targets.is_empty() || !is_from_here => Scrape::NoTarget,
             _ if scraped.is_empty() => Scrape::Gone,
             _ if scraped.iter().any(|target| target.is_up == Some(false)) => Scrape::Down,
             None if scraped.iter().all(|target| target.is_steady) => Scrape::Healthy,
@@ -253,7 +265,26 @@ mod tests {
                 .iter()
                 .map(|text| series(&format!("__name__=ALERTS {text}"), true))
                 .collect(),
+            // It matches every alert.
+            vec![series("alertstate=firing", true)],
         ])
+    }
+
+    #[test]
+    fn a_similar_target_does_not_answer_for_the_alert_of_another_prometheus() {
+        let mut sight = sight(&[("job=node instance=pi-1:9100", "steady")], &[]);
+        sight.fired = vec![labels("alertname=Own node=pi-1")];
+        for (alert, answer) in [
+            ("alertname=Own node=pi-1 site=home", Scrape::Healthy),
+            ("alertname=Other node=pi-1", Scrape::NoTarget),
+            ("alertname=Other job=node instance=cellar", Scrape::NoTarget),
+            (
+                "alertname=Other job=node instance=pi-1:9100",
+                Scrape::Healthy,
+            ),
+        ] {
+            assert_eq!(sight.of(&labels(alert), false), answer, "{alert}");
+        }
     }
 
     #[test]

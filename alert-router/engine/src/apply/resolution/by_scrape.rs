@@ -19,7 +19,7 @@ impl TrackedAlert {
             .get("alertname")
             .is_some_and(|name| name.starts_with("Kube"));
         let has_target = is_of_kubernetes || TARGET_LABELS.into_iter().any(has_label);
-        self.evidence_id().is_none() && has_target && !has_label("gjallarhorn_test")
+        self.evidence_id().is_none() && has_target
     }
 }
 

@@ -17,7 +17,7 @@ use crate::state::watchdog::{Watchdogs, is_outdated};
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
-use crate::webhook::{Alert, Labels, Status};
+use crate::webhook::{Alert, Labels, Status, grafana};
 
 /// An alert that begins later than this after a restart of Prometheus was not merely pending again.
 const LONGEST_FOR: Duration = Duration::from_secs(3600);
@@ -52,6 +52,8 @@ pub(crate) struct Reader<'a> {
     firing: BTreeMap<&'a str, &'a TrackedAlert>,
     watchdogs: &'a Watchdogs,
     asks_prometheus: bool,
+    /// The router is the sender, and has seen each end itself.
+    is_own: bool,
     first_event_at: Timestamp,
     at: Timestamp,
 }
@@ -68,11 +70,11 @@ impl<'a> Reader<'a> {
             .into_iter()
             .flat_map(Group::firing)
             .map(|alert| (alert.key.fingerprint.as_str(), alert));
-        let asks_prometheus = state.asks_prometheus && group.is_some_and(|group| !group.is_own());
         Self {
             firing: firing.collect(),
             watchdogs,
-            asks_prometheus,
+            asks_prometheus: state.asks_prometheus,
+            is_own: group.is_some_and(Group::is_own),
             first_event_at: state.first_event_at.unwrap_or(at),
             at,
         }
@@ -107,6 +109,14 @@ impl<'a> Reader<'a> {
         let mut merged = Cow::Borrowed(sent);
         if sent.starts_at != known.key.starts_at && self.is_same_firing(sent, known) {
             merged.to_mut().starts_at = known.key.starts_at;
+        } else if matches!(verdict, Verdict::Ended(_))
+            && sent.starts_at < known.key.starts_at
+            && sent.ends_at.unwrap_or(self.at) > known.key.starts_at
+        {
+            // The sender may have changed the start. The known firing ends, and keeps its texts.
+            let merged = merged.to_mut();
+            merged.starts_at = known.key.starts_at;
+            merged.annotations.clear();
         }
         if matches!(verdict, Verdict::Lost | Verdict::Outdated) {
             // Neither is a proven end, so the known firing goes on with its texts.
@@ -140,11 +150,14 @@ impl<'a> Reader<'a> {
     fn read_new<'w>(&self, sent: &'w Alert) -> Reading<'w> {
         let verdict = match (Evidence::of(sent), sent.status) {
             (_, Status::Resolved) if sent.starts_at < self.first_event_at => {
-                Verdict::Ended(Ending::Recovered)
+                Verdict::Ended(Ending::NoLongerReported)
             }
             (Some(evidence), _) => self.by_evidence(sent, evidence, None),
+            (None, _) if grafana::is_test(|name| sent.labels.get(name).map(String::as_str)) => {
+                Verdict::Lost
+            }
             (None, Status::Firing) => Verdict::Fires,
-            (None, Status::Resolved) => Verdict::Ended(Ending::Recovered),
+            (None, Status::Resolved) => Verdict::Ended(Ending::NoLongerReported),
         };
         let merged = match verdict {
             Verdict::Lost => Cow::Owned(Alert {
@@ -187,7 +200,8 @@ impl<'a> Reader<'a> {
     ) -> Verdict {
         let newest = known.map(TrackedAlert::evaluated).unwrap_or_default();
         let ends_at = sent.ends_at.unwrap_or(self.at);
-        if sent.status == Status::Resolved && evidence.is_ended_by_rule(ends_at) {
+        let shortest = known.and_then(|known| known.certainty().interval);
+        if sent.status == Status::Resolved && evidence.is_ended_by_rule(ends_at, shortest) {
             let is_other_firing =
                 known.is_some_and(|known| known.senders_start() != sent.starts_at);
             return match evidence.finding {
@@ -221,9 +235,13 @@ impl<'a> Reader<'a> {
         let can_be_checked =
             self.watchdogs.watch(known) || (self.asks_prometheus && known.depends_on_scrape());
         match sent.status {
+            _ if known.is_grafanas_test() => Verdict::Lost,
             Status::Firing => Verdict::Fires,
+            Status::Resolved if self.is_own => Verdict::Ended(Ending::Recovered),
             // Nothing could ever confirm this end, so the alert would stay open for good.
-            Status::Resolved if !can_be_checked => Verdict::Ended(Ending::Recovered),
+            Status::Resolved if !can_be_checked || grafana::has_not_recovered(sent) => {
+                Verdict::Ended(Ending::NoLongerReported)
+            }
             Status::Resolved if sent.ends_at.unwrap_or(self.at) < known.senders_start() => {
                 Verdict::Outdated
             }
@@ -291,6 +309,7 @@ impl Reading<'_> {
                 let certainty = alert.certainty_mut();
                 certainty.id = Some(evidence.id.into());
                 certainty.evaluated = evidence.evaluated;
+                certainty.interval = evidence.shortest_interval(certainty.interval);
                 certainty.replica_id = self.replica_id;
                 certainty.follows_end |= self.follows_end;
             }

@@ -45,17 +45,14 @@ impl Lost<'_> {
             }
             return Some(self.not_reported(NOT_SENT_AGAIN));
         }
+        if self.alert.is_grafanas_test() {
+            return (self.waited() >= END_WAIT).then(|| self.not_reported("it was a test"));
+        }
         let by_watchdog = self.end_by_watchdog()?;
         if self.asks_prometheus && self.alert.depends_on_scrape() {
             return self.end_by_scrape(by_watchdog);
         }
-        match self.alert.scraped() {
-            // The rule had no data, and nothing will say when the data is back.
-            Some(scraped) if scraped.was_away => Some(
-                self.not_reported("its scrape target was away, and Prometheus is no longer asked"),
-            ),
-            _ => Some(by_watchdog),
-        }
+        Some(self.unproven("the sender no longer has it, and no Prometheus can be asked why"))
     }
 
     /// Whether Prometheus has run for long enough to send an alert again that it has forgotten.
@@ -119,7 +116,8 @@ impl Lost<'_> {
                 (Ending::Recovered, self.at),
                 "its scrape target is back, and its rule does not find the fault",
             )),
-            Scrape::Healthy | Scrape::NoTarget => Some(by_watchdog),
+            Scrape::Healthy => Some(by_watchdog),
+            Scrape::NoTarget => Some(self.unproven(scraped.answer.description())),
             Scrape::Gone | Scrape::NoAnswer if is_for_good => {
                 Some(self.not_reported(scraped.answer.description()))
             }
@@ -133,6 +131,11 @@ impl Lost<'_> {
 
     fn not_reported(&self, why: &'static str) -> End {
         ((Ending::NoLongerReported, self.at), why)
+    }
+
+    /// Its rule has ended it, perhaps only for lack of data.
+    fn unproven(&self, why: &'static str) -> End {
+        ((Ending::NoLongerReported, self.dropped_at()), why)
     }
 
     fn dropped_at(&self) -> Timestamp {

@@ -4,8 +4,7 @@
 //! - each critical fault that nobody has muted rings on some target in bounded time, also beside a
 //!   warning or another subject that a 🔕 mutes;
 //! - the status has something that is wrong while Alertmanager has the alert of a fault;
-//! - no message has a ✅ for a fault that the router has heard of and that still stands, unless a
-//!   silence hides it.
+//! - no message has a ✅ for a fault that the router has heard of and that still stands.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -19,7 +18,7 @@ use gjallarhorn_engine::{
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::chain::{Alertmanager, FOREIGN, Prometheus, THINGS, Truth, WATCHDOG, name, words};
+use super::chain::{Alertmanager, Prometheus, THINGS, Truth, WATCHDOG, name, words};
 use super::journal::Journal;
 use crate::fallback::mail_after_discord;
 use crate::support::{START, cases, discord, mail, policy};
@@ -440,16 +439,6 @@ impl House {
             .any(|summary| summary.ends_with(&words(thing, number)))
     }
 
-    /// Only Alertmanager's API shows that another project's alert fires behind a silence.
-    fn is_hidden(&self, thing: usize) -> bool {
-        thing == FOREIGN
-            && !self.compares
-            && self
-                .alertmanager
-                .silenced_until(&name(thing), self.now)
-                .is_some()
-    }
-
     fn check_all_clear(&self, notification: &Notification, draft: &Draft) {
         let text = draft.push().text;
         for (thing, number) in self
@@ -467,7 +456,7 @@ impl House {
                 .any(|line| line.starts_with('✅') && line.contains(&words(*thing, *number)));
             let is_false = in_list || (is_about && draft.line().starts_with('✅'));
             assert!(
-                !is_false || self.is_hidden(*thing),
+                !is_false,
                 "✅ while {} stands:\n{}",
                 name(*thing),
                 self.story.join("\n")

@@ -4,6 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_engine::{Draft, Engine, GroupId, Kind, Notification, Outcome, TargetName};
 
+/// The marks of an end. Of the alerts of this model, only the router's own can be proven over.
+const ENDED: [char; 2] = ['✅', '⚪'];
+
 pub(super) struct Peer {
     pub(super) name: TargetName,
     /// How often each thing arrived as a new message.
@@ -43,7 +46,7 @@ impl Peer {
         let line = line(notification, draft);
         if notification.main_message {
             let group = notification.groups[0].group.clone();
-            if line.starts_with('✅') {
+            if line.starts_with(ENDED) {
                 self.lists.remove(&group);
             } else {
                 self.lists
@@ -100,7 +103,7 @@ impl Peer {
         let firing = self
             .cards
             .values()
-            .filter(|(_, line, _)| !line.starts_with('✅'));
+            .filter(|(_, line, _)| !line.starts_with(ENDED));
         firing
             .map(|(_, _, text)| text.as_str())
             .chain([self.unedited.as_str()])
@@ -158,7 +161,7 @@ impl Peer {
         for (id, (group, line, _)) in &self.cards {
             let given_up = dead.contains(&(self.name.clone(), group.clone()));
             assert!(
-                line.starts_with('✅') || given_up,
+                line.starts_with(ENDED) || given_up,
                 "{id} of {} still shows: {line}",
                 self.name
             );
