@@ -1044,6 +1044,7 @@ alerts:
     tile: memory has errors
     placeholders:
       NODE: host_name
+    host_data: gjallarhorn_source_up{role="host",source="memory_errors"} or node_scrape_collector_success{collector="hwmon"}
     rules:
     - severity: warning
       wait: 0
@@ -1083,6 +1084,7 @@ alerts:
     tile: memory returned wrong data
     placeholders:
       NODE: host_name
+    host_data: gjallarhorn_source_up{role="host",source="memory_errors"} or node_scrape_collector_success{collector="hwmon"}
     rules:
     - severity: critical
       wait: 0
@@ -1301,6 +1303,7 @@ alerts:
     file: host-health
     host_label: instance
     tile: clock is not synchronised
+    host_data: host_clock_synchronised or node_timex_sync_status
     rules:
     - severity: warning
       wait: 900
@@ -1347,6 +1350,7 @@ alerts:
       - device
       value: min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})
       threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * (1 - ${percent} / 100), ${gibibytes} * 2^30)
+    host_data: host_filesystem_avail_bytes{mountpoint="/"} or host_root_filesystem_info{fstype="zfs"} or node_filesystem_avail_bytes{mountpoint="/"}
     rules:
     - severity: warning
       wait: 3600
@@ -1419,6 +1423,7 @@ alerts:
       threshold: clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * ${percent_free} / 100, ${gibibytes} * 2^30)
     placeholders:
       NODE: host_name
+    host_data: host_filesystem_avail_bytes{mountpoint="/"} or host_root_filesystem_info{fstype="zfs"} or node_filesystem_avail_bytes{mountpoint="/"}
     rules:
     - severity: critical
       wait: 300
@@ -1463,6 +1468,7 @@ alerts:
     tile: '{filesystem} cannot be used'
     placeholders:
       NODE: host_name
+    host_data: host_root_filesystem_info
     rules:
     - severity: warning
       wait: 120
@@ -1473,6 +1479,7 @@ alerts:
     tile: '{filesystem} is read-only'
     placeholders:
       NODE: host_name
+    host_data: host_root_filesystem_info
     rules:
     - severity: warning
       wait: 300
@@ -1492,6 +1499,7 @@ alerts:
         - '%'
     threshold: percent
     tile: '{filesystem} has too many files'
+    host_data: host_filesystem_avail_bytes{mountpoint="/"} or host_root_filesystem_info{fstype="zfs"} or node_filesystem_avail_bytes{mountpoint="/"}
     rules:
     - severity: warning
       wait: 1800
@@ -1518,6 +1526,7 @@ alerts:
     file: host-health
     host_label: instance
     tile: network link {device} is slow
+    host_data: host_memory_usable_bytes or node_memory_MemAvailable_bytes
     rules:
     - severity: warning
       wait: 900
@@ -1547,6 +1556,7 @@ alerts:
     file: host-health
     host_label: instance
     tile: a program hit its RAM limit
+    host_data: host_memory_usable_bytes or node_memory_MemAvailable_bytes
     rules:
     - severity: info
       wait: 120
@@ -1566,6 +1576,7 @@ alerts:
         - '%'
     threshold: percent
     tile: RAM low
+    host_data: host_memory_usable_bytes or node_memory_MemAvailable_bytes
     rules:
     - severity: warning
       wait: 900
@@ -1591,6 +1602,7 @@ alerts:
     file: host-health
     host_label: instance
     tile: ran out of RAM
+    host_data: host_memory_usable_bytes or node_memory_MemAvailable_bytes
     rules:
     - severity: warning
       wait: 120
@@ -1609,6 +1621,7 @@ alerts:
         - reboots
     threshold: reboots
     tile: reboots again and again
+    host_data: host_memory_usable_bytes or node_memory_MemAvailable_bytes
     rules:
     - severity: warning
       wait: 0
@@ -1665,6 +1678,7 @@ alerts:
       - chip
       value: max(node_hwmon_temp_celsius{@} and (node_hwmon_temp_crit_celsius{@} > 40) < 130)
       threshold: min((node_hwmon_temp_crit_celsius{@} > 40) < 130) - ${degrees_below}
+    host_data: gjallarhorn_source_up{role="host",source="memory_errors"} or node_scrape_collector_success{collector="hwmon"}
     rules:
     - severity: warning
       wait: 600
@@ -1705,6 +1719,7 @@ alerts:
     tile: '{name} has failed'
     placeholders:
       UNIT: name
+    host_data: host_units_failed or node_systemd_unit_state{state="failed"}
     rules:
     - severity: warning
       wait: 600

@@ -86,6 +86,9 @@ pub struct Alert {
     /// What is filled into its runbook, by the text that ends with the placeholder.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub placeholders: BTreeMap<String, Placeholder>,
+    /// The series of which each host must have one, or else `check` says that it is not watched.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub host_data: Option<String>,
     /// One for each of its severities.
     pub rules: Vec<Template>,
 }
@@ -242,6 +245,7 @@ fn describe(set: &str, file: &str, source: &source::Alert) -> Result<Alert> {
         tile: source.tile.clone(),
         graph: source.graph.clone(),
         placeholders: source.placeholders.clone(),
+        host_data: source.host_data.clone(),
         rules: Vec::new(),
     })
 }

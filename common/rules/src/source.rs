@@ -104,6 +104,7 @@ pub(crate) struct Alert {
     pub(crate) graph: Option<Graph>,
     #[serde(default)]
     pub(crate) placeholders: BTreeMap<String, Placeholder>,
+    pub(crate) host_data: Option<String>,
     #[serde(default)]
     pub(crate) router: Router,
     pub(crate) labels: Labels,

@@ -101,6 +101,7 @@ groups:
           or node_time_seconds and node_boot_time_seconds
           and on (job, instance) node_boot_time_seconds offset 15m
         tile: reboots again and again
+        host_data: &memory host_memory_usable_bytes or node_memory_MemAvailable_bytes
         labels:
           severity: warning
         annotations:
@@ -147,6 +148,7 @@ groups:
         identity: [job, instance]
         healthy: node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes
         tile: RAM low
+        host_data: *memory
         labels:
           severity: warning
         annotations:
@@ -172,6 +174,7 @@ groups:
         router:
           explains:
             - {alerts: [HostMemoryLow], same: [instance]}
+        host_data: *memory
         labels:
           severity: warning
         annotations:
@@ -193,6 +196,7 @@ groups:
         identity: [job, instance]
         healthy: ${kills_counted}
         tile: a program hit its RAM limit
+        host_data: *memory
         labels:
           severity: info
         annotations:
@@ -216,6 +220,8 @@ groups:
         healthy: ${uncorrected}
         tile: memory returned wrong data
         placeholders: {NODE: host_name}
+        # Many hosts have neither ECC memory nor a sensor, so it is enough that an exporter looks.
+        host_data: &looks gjallarhorn_source_up{role="host",source="memory_errors"} or node_scrape_collector_success{collector="hwmon"}
         labels:
           severity: critical
         annotations:
@@ -247,6 +253,7 @@ groups:
           and on (job, instance) host_memory_corrected_errors_total offset 15m
         tile: memory has errors
         placeholders: {NODE: host_name}
+        host_data: *looks
         labels:
           severity: warning
         annotations:
@@ -296,6 +303,7 @@ groups:
           labels: [instance, chip]
           value: max(node_hwmon_temp_celsius{@} and (node_hwmon_temp_crit_celsius{@} > 40) < 130)
           threshold: min((node_hwmon_temp_crit_celsius{@} > 40) < 130) - ${degrees_below}
+        host_data: *looks
         labels:
           severity: warning
         annotations:
@@ -327,6 +335,7 @@ groups:
             # What needs the internet.
             - {alerts: [GatewayDown, InternetDown, DnsDown], same: [cluster], lingers: true}
             - {alerts: [NodeClockNotSynchronising], same: [instance]}
+        host_data: host_clock_synchronised or node_timex_sync_status
         labels:
           severity: warning
         annotations:
@@ -377,6 +386,7 @@ groups:
               if: ['name=~"snap[.]microk8s[.].*"']
               same_start: true
             - {alerts: [NodeSystemdServiceFailed], same: [instance, name]}
+        host_data: host_units_failed or node_systemd_unit_state{state="failed"}
         labels:
           severity: warning
         annotations:
@@ -427,6 +437,7 @@ groups:
           unless on (job, instance, device, alert_subject) (node_network_speed_bytes or host_network_info)
           unless on (job, instance, device) (node_network_speed_bytes unless on (job, instance) node_network_info)
         tile: network link {device} is slow
+        host_data: *memory
         labels:
           severity: warning
         annotations:

@@ -123,6 +123,9 @@ groups:
             - {alerts: [PrometheusNotStoring], with: [severity!="warning"], same: [instance], same_start: true}
             # The stack's alerts about the same as one of ours. The one that waits less lists the other.
             - {alerts: [NodeFilesystemAlmostOutOfSpace, NodeFilesystemSpaceFillingUp], same: [instance, device]}
+        # The alerts about pools watch a system on ZFS.
+        host_data: &system_space >-
+          host_filesystem_avail_bytes{mountpoint="/"} or host_root_filesystem_info{fstype="zfs"} or node_filesystem_avail_bytes{mountpoint="/"}
         labels:
           severity: critical
         annotations:
@@ -183,6 +186,7 @@ groups:
             - {alerts: [NodeFilesystemAlmostOutOfSpace, NodeFilesystemSpaceFillingUp], same: [instance, device], router_only: true}
           explained_by:
             - {alerts: [NodeFilesystemAlmostOutOfSpace, NodeFilesystemSpaceFillingUp], same: [instance, device]}
+        host_data: *system_space
         labels:
           severity: warning
         annotations:
@@ -219,6 +223,7 @@ groups:
         router:
           explains:
             - {alerts: [NodeFilesystemAlmostOutOfFiles, NodeFilesystemFilesFillingUp], same: [instance, device]}
+        host_data: *system_space
         labels:
           severity: warning
         annotations:
@@ -248,6 +253,7 @@ groups:
         removed: ${not_listed} and on (job, instance) host_filesystem_mounted
         tile: "{filesystem} cannot be used"
         placeholders: {NODE: host_name}
+        host_data: host_root_filesystem_info
         labels:
           severity: warning
         annotations:
@@ -274,6 +280,7 @@ groups:
           kinds: [about_disk]
           explained_by:
             - {alerts: [HostDiskMissing], same: [instance, mountpoint]}
+        host_data: host_root_filesystem_info
         labels:
           severity: warning
         annotations:

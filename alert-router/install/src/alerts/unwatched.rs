@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_daemon::api::Api;
 use gjallarhorn_daemon::api::prometheus::query;
+use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_daemon::names::without_port;
 
 use super::names::listed;
@@ -14,44 +15,6 @@ use super::remark::{Remark, Verdict};
 /// backups and the quorum are no hosts.
 const HOSTS: &str = "up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-(backup|quorum)\"} == 1 \
     unless on (job, instance) (gjallarhorn_source_blocked_seconds{role=\"host\"} == 0 unless gjallarhorn_source_up)";
-
-/// Alerts, and the series of which a host must have one.
-const DATA: [(&[&str], &str); 6] = [
-    (
-        &["HostDiskFull", "HostDiskFilling", "HostInodesLow"],
-        // The alerts about pools watch a system on ZFS.
-        "host_filesystem_avail_bytes{mountpoint=\"/\"} or host_root_filesystem_info{fstype=\"zfs\"} \
-         or node_filesystem_avail_bytes{mountpoint=\"/\"}",
-    ),
-    (
-        &["HostDiskReadOnly", "HostDiskMissing"],
-        "host_root_filesystem_info",
-    ),
-    (
-        &[
-            "HostMemoryLow",
-            "HostOutOfMemory",
-            "HostMemoryLimitReached",
-            "HostRebootLoop",
-            "HostLinkSlow",
-        ],
-        "host_memory_usable_bytes or node_memory_MemAvailable_bytes",
-    ),
-    (
-        &["EccCorrected", "EccUncorrected", "HostTooHot"],
-        // Many hosts have neither ECC memory nor a sensor, so it is enough that an exporter looks.
-        "gjallarhorn_source_up{role=\"host\",source=\"memory_errors\"} \
-         or node_scrape_collector_success{collector=\"hwmon\"}",
-    ),
-    (
-        &["HostClockNotSynced"],
-        "host_clock_synchronised or node_timex_sync_status",
-    ),
-    (
-        &["HostUnitFailed"],
-        "host_units_failed or node_systemd_unit_state{state=\"failed\"}",
-    ),
-];
 
 /// One remark for each set of hosts that lack the same data.
 pub(super) async fn remarks(api: &Api, loaded: &Loaded) -> Vec<Remark> {
@@ -79,18 +42,27 @@ async fn lacking(
     api: &Api,
     loaded: &Loaded,
 ) -> Result<BTreeMap<Vec<String>, Vec<&'static str>>, String> {
-    let (all, mut lacking) = (hosts_with(api, HOSTS).await?, BTreeMap::<_, Vec<_>>::new());
-    for (alerts, data) in DATA {
-        if !alerts.iter().any(|alert| loaded.has(alert)) {
-            continue;
+    let mut by_data = BTreeMap::<&str, Vec<_>>::new();
+    for (name, alert) in &catalogue().map_err(|why| why.to_string())?.alerts {
+        if let Some(data) = alert.host_data.as_deref().filter(|_| loaded.has(name)) {
+            let is_critical = alert.rules.iter().any(|rule| rule.severity == "critical");
+            by_data.entry(data).or_default().push((name, is_critical));
         }
+    }
+
+    let all = hosts_with(api, HOSTS).await?;
+    let mut lacking = BTreeMap::<_, Vec<_>>::new();
+    for (data, alerts) in by_data {
         let with_data = hosts_with(api, data).await?;
-        for alert in alerts.iter().filter(|alert| loaded.has(alert)) {
+        for (alert, is_critical) in alerts {
             let is_on = |host: &&String| !loaded.is_off(alert, host);
             let hosts: Vec<String> = all.difference(&with_data).filter(is_on).cloned().collect();
-            if !hosts.is_empty() {
-                lacking.entry(hosts).or_default().push(*alert);
+            if hosts.is_empty() {
+                continue;
             }
+            // The worst gap comes first.
+            let names = lacking.entry(hosts).or_default();
+            names.insert(if is_critical { 0 } else { names.len() }, alert.as_str());
         }
     }
     Ok(lacking)
