@@ -11,8 +11,8 @@ use gjallarhorn_daemon::config::{Config, for_engine};
 use gjallarhorn_daemon::time::rfc3339;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    DeliveryId, Engine, Labels, Limits, Next, Outcome, Policy, Reaction, ReactionChange, Scrape,
-    Severity, TargetName, Timestamp, Webhook, Zone,
+    Decision, DeliveryId, Engine, Labels, Limits, Next, Outcome, Policy, Reaction, ReactionChange,
+    Scrape, Severity, TargetName, Timestamp, Webhook, Zone,
 };
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_service::config::parse;
@@ -101,6 +101,7 @@ pub struct Phone {
     /// By the labels that the route groups by.
     groups: BTreeMap<Labels, Group>,
     messages: Vec<Message>,
+    decisions: Vec<(u64, Decision)>,
     webhooks: u64,
 }
 
@@ -144,6 +145,7 @@ impl Phone {
             route: Route::of(alertmanager)?,
             groups: BTreeMap::new(),
             messages: Vec::new(),
+            decisions: Vec::new(),
             webhooks: 0,
         })
     }
@@ -154,7 +156,7 @@ impl Phone {
             host: host.to_owned(),
             until: self.at(self.now + seconds),
         };
-        self.engine.apply_event(self.at(self.now), &event);
+        self.apply(self.at(self.now), &event);
     }
 
     /// A person silences the alerts of this name in Alertmanager, which then sends no webhook about
@@ -172,8 +174,7 @@ impl Phone {
     /// From now on the router reads reactions.
     pub fn read_reactions(&mut self) {
         let targets = vec![TargetName("phone".to_owned())];
-        self.engine
-            .apply_event(self.at(self.now), &Event::ReadsReactions { targets });
+        self.apply(self.at(self.now), &Event::ReadsReactions { targets });
     }
 
     /// A person puts a 🔕 on the last message that rang.
@@ -199,8 +200,7 @@ impl Phone {
             .context("the message takes no reaction")?
             .new_reaction(reaction, None);
         let change = ReactionChange::Added(new, Vec::new());
-        self.engine
-            .apply_event(self.at(self.now), &Event::Reacted { change });
+        self.apply(self.at(self.now), &Event::Reacted { change });
         Ok(())
     }
 
@@ -268,7 +268,7 @@ impl Phone {
             Engine::event_for_scrapes(&answers),
         ];
         for event in events.iter().flatten() {
-            self.engine.apply_event(self.at(self.now), event);
+            self.apply(self.at(self.now), event);
         }
     }
 
@@ -326,11 +326,28 @@ impl Phone {
                 .wake_at()
                 .is_some_and(|time| time <= self.at(self.now))
             {
-                self.engine.apply_event(self.at(self.now), &Event::Clock);
+                self.apply(self.at(self.now), &Event::Clock);
             }
             self.deliver();
         }
         Ok(&self.messages)
+    }
+
+    /// The router's engine.
+    #[must_use]
+    pub fn engine(&self) -> &Engine {
+        &self.engine
+    }
+
+    /// All that it has decided so far, each with its second.
+    #[must_use]
+    pub fn decisions(&self) -> &[(u64, Decision)] {
+        &self.decisions
+    }
+
+    fn apply(&mut self, at: Timestamp, event: &Event) {
+        let decisions = self.engine.apply_event(at, event).into_iter();
+        self.decisions.extend(decisions.map(|one| (self.now, one)));
     }
 
     fn at(&self, second: u64) -> Timestamp {
@@ -364,7 +381,7 @@ impl Phone {
             delivery: DeliveryId(self.webhooks.to_string()),
             webhook: Box::new(webhook),
         };
-        self.engine.apply_event(self.at(self.now), &event);
+        self.apply(self.at(self.now), &event);
     }
 
     fn flush(&mut self) -> Result<()> {
@@ -403,14 +420,12 @@ impl Phone {
                 text: format!("{:?}", draft.discord()),
             });
             let attempt = notification.attempt.clone();
-            self.engine
-                .apply_event(now, &Event::Started { notification });
+            self.apply(now, &Event::Started { notification });
             let outcome = Outcome::Delivered {
                 remote_id: Some(self.messages.len().to_string()),
                 link: None,
             };
-            self.engine
-                .apply_event(now, &Event::Answered { attempt, outcome });
+            self.apply(now, &Event::Answered { attempt, outcome });
         }
     }
 }

@@ -59,3 +59,51 @@ fn a_list_that_shrinks_and_grows_again_rings_only_with_another_disk() {
     world.wait(HOUR).receive(hook("g", &[lost("sda")]));
     assert!(rings(&mut world, "sda sdc"));
 }
+
+/// An alert of ours about locked datasets. The rule of 0.6.0 listed none.
+fn locked(summary: &str, datasets: Option<&str>, start: i64) -> Alert {
+    let mut locked = alert("Locked", "warning", "tank", start);
+    locked.annotations = labels(&[("summary", summary), ("runbook_url", "/runbooks/Locked")]);
+    let listed = datasets.map(|datasets| ("subjects".to_owned(), datasets.to_owned()));
+    locked.annotations.extend(listed);
+    locked
+}
+
+fn rings_for(world: &mut World, alert: Alert) -> bool {
+    world.wait(10 * MINUTE).receive(hook("g", &[alert]));
+    let kinds = world.wait(MINUTE).deliver_all(&discord());
+    kinds.iter().any(|kind| *kind != Kind::Edit)
+}
+
+#[test]
+fn a_muted_alert_stays_muted_when_its_rule_gets_other_words_and_a_list() {
+    // Without our runbook the words are stored, as 0.6.0 stored them for every rule.
+    let mut by_words = locked("odin: tank/a is locked", None, 0);
+    by_words.annotations.remove("runbook_url");
+
+    for before in [by_words, locked("odin: tank/a is locked", None, 0)] {
+        // Prometheus is restarted for the new rules, or only reloads them.
+        for start in [300, 0] {
+            let mut world = muted(before.clone());
+            let upgraded = locked("odin: no key for tank/a", Some("tank/a"), start);
+            assert!(!rings_for(&mut world, upgraded));
+            assert_eq!(crate::reactions::muted(&world).len(), 1);
+
+            let other = locked("odin: no key for tank/a", Some("tank/b"), 900);
+            assert!(rings_for(&mut world, other));
+        }
+    }
+}
+
+#[test]
+fn other_words_are_news_in_a_rule_of_another_project() {
+    for (runbook, is_news) in [("/runbooks/Locked", false), ("https://x.org/Locked", true)] {
+        let [first, second] = [("odin: a is locked", 0), ("odin: b is locked", 300)].map(|sent| {
+            let mut alert = locked(sent.0, None, sent.1);
+            let url = runbook.to_owned();
+            alert.annotations.insert("runbook_url".to_owned(), url);
+            alert
+        });
+        assert_eq!(rings_for(&mut muted(first), second), is_news);
+    }
+}

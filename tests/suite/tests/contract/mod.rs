@@ -3,8 +3,10 @@
 
 mod commands;
 mod cures;
+mod one_home;
 mod subjects;
 mod waits;
+mod wording;
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
