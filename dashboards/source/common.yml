@@ -71,8 +71,11 @@ terms:
   responds: "@scrapes or 0 * group by (job, instance) (@down(.*))"
   # A host has a role about a machine, or a node_exporter. The chart's pod for backups has neither.
   no_host: >-
-    (@lately(gjallarhorn_role_expected{role=~"backup|house"}) == 1 or up{job=~".*gjallarhorn-exporter-backup"})
-    unless on (instance) (@lately(gjallarhorn_role_expected{role!~"backup|house"}) == 1 or up{job=~".*node.*"})
+    (gjallarhorn_role_expected{role=~"backup|house"} == 1 or up{job=~".*gjallarhorn-exporter-backup"})
+    unless on (instance) (
+      gjallarhorn_role_expected{role!~"backup|house"} == 1 or up{job=~".*node.*"} or up{job=~".*gjallarhorn-exporter"} == 0
+    )
+  had_exporter: '@lately(up{job=~".*gjallarhorn-exporter.*",job!~".*-backup"})'
   # The series %1 with the label `host`: their instance without its port.
   with_host: label_replace(%1, "host", "$1", "instance", "(.+?)(:[0-9]+)?")
   others_down: 3 * group by (instance, what) (label_join(%1 == 0, "what", "", "job"))
@@ -274,9 +277,6 @@ terms:
   smart_seen: smart_disk_info and on (instance, serial) @seen(%1)
   bad_sectors: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
   disk_errors: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
-  # During a resilver, the working disks in a vdev of the type %1.
-  filled: >-
-    zfs_vdev_state{vdev=~"(.*/)?%1-[0-9]+/[^/]+",state="online"} == 1 and on (instance, pool) zfs_scan_active{function="resilver"} == 1
   # Pending and uncorrectable sectors are mostly the same ones, so the largest count is shown, as in the alerts.
   sectors: max by (instance, serial) (smart_disk_errors{@host,kind=~"reallocated|pending|uncorrectable|media"})
   had_sectors: max_over_time(smart_disk_errors{@host,kind=~"reallocated|pending|uncorrectable|media"}[$__range] @ end()) > 0

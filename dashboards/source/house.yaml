@@ -88,6 +88,7 @@ rows:
           - expr: >-
               sum(max by (instance) (
                 label_replace(@faulty_disks, "from", "verdict", "", "")
+                or label_replace(count by (instance) (@ringing(Disk.*) unless on (serial) smart_disk_info), "from", "alerts", "", "")
                 or 0 * (zfs_pool_damaged_leaves or smart_disk_failing)
                 or label_replace(sum by (instance) (smartctl_device_smart_status == bool 0), "from", "smart", "", "")
                 or sum by (instance) (

@@ -35,9 +35,12 @@ pool:
     - {unknown: OFFLINE, when: 'zfs_pool_state{state="offline"} == 1'}
     - unknown: SMART not read
       when: zfs_pool_expected and on (job, instance) @smart_stopped or zfs_disk_info and on (instance, serial) @smart_unread
-    - {unknown: no data}
-    - healthy: ONLINE
-      when: zfs_pool_state{state="online"} == 1 and on (instance, pool) (zfs_pool_available_bytes and zfs_pool_redundancy_remaining)
+    - unknown: no data
+      when: >-
+        zfs_pool_expected and on (job, instance) gjallarhorn_source_up{role="zfs",source="pool_stats",item=""} == 0
+        or label_join(gjallarhorn_source_up{role="zfs",source="pool_stats"} == 0, "pool", "", "item") and on (instance, pool) zfs_pool_expected
+        or zfs_pool_expected and (@lately(zfs_pool_available_bytes) unless zfs_pool_available_bytes)
+    - {healthy: ONLINE, when: 'zfs_pool_state{state="online"} == 1'}
 
 # A physical disk, whatever partitions it has. A fact comes from its metric, and what has a threshold from its alert.
 disk:
@@ -67,8 +70,11 @@ disk:
     - {warning: hot, when: "@smart_seen(SmartDiskHot)"}
     - {warning: slow, place: "zfs_vdev_info and on (instance, pool, vdev) @seen(ZfsDiskSlow|ZfsDiskLagging)"}
     # ZFS calls a disk ONLINE from the start of its resilver.
-    - {unknown: "spare, resilvering", place: "@filled(spare)"}
-    - {unknown: resilvering, place: '@filled(replacing) or zfs_disk_repair_order{step="wait",state="online"}'}
+    - unknown: resilvering
+      place: >-
+        zfs_vdev_state{vdev=~"(.*/)?(spare|replacing)-[0-9]+/[^/]+",state="online"} == 1
+        and on (instance, pool) zfs_scan_active{function="resilver"} == 1
+        or zfs_disk_repair_order{step="wait",state="online"}
     - unknown: no data
       place: zfs_vdev_info unless on (instance, pool, vdev) (zfs_vdev_state{state="online"} == 1 unless on (job, instance) @smart_stopped)
       when: >-
@@ -130,7 +136,7 @@ coverage:
 host:
   by: instance
   checks_up: true
-  known: '@lately(up{job=~".*gjallarhorn-exporter.*"})'
+  known: "@scrapes"
   # Those that are about no other thing, from any port of the host, and those of a cluster that name it as a node.
   alerts: >-
     @with_host(@scrapes) ^ 0 * on (host) group_left () max by (host) (
@@ -140,7 +146,7 @@ host:
       unless on (cluster) quorum_voters
       or label_join(@alarms(cluster!="",node!=""), "host", "", "node")
     )
-  in_router: unless on (instance) (@no_host or @scrapes unless on (instance) up{job=~".*gjallarhorn-exporter.*"})
+  in_router: unless on (instance) (@no_host or @scrapes unless on (instance) @had_exporter)
   findings:
     - {warning: no answer, when: "max by (instance) (@scrapes) == 0"}
     - {warning: disk full, when: "@ringing(HostDiskFull)"}
@@ -155,7 +161,7 @@ host:
     - {warning: disk fault, when: "@scraped((smart_disk_failing == 1 or @bad_sectors)) unless on (instance, serial) zfs_disk_info"}
     - {warning: partly up, when: "@scrapes == 0"}
     - {unknown: not all is read, when: "@unread(host|smart|pi) or @smart_unread unless on (instance, serial) zfs_disk_info"}
-    - {unknown: no data}
+    - {unknown: no data, when: '@had_exporter unless on (instance) up{job=~".*gjallarhorn-exporter.*"}'}
     - {healthy: up, when: "@scrapes == 1"}
 
 # If one exporter sees a quorum, there is one.

@@ -76,7 +76,7 @@ rows:
         by: [instance, serial]
         rows: "@scraped(smart_disk_info{@host}) or @disks_unseen"
         ask:
-          - {verdict: disk, expr: "@verdict(disk) and on (instance) up{@host} or 0.5 * group by (instance) (@disks_unseen)"}
+          - {verdict: disk, expr: "@verdict(disk) and on (instance) up{@host} or @no_data(disk) * group by (instance) (@disks_unseen)"}
           - expr: >-
               topk by (instance, serial) (1, max by (instance, serial, bay, place, model) (
                 label_join(label_replace(label_replace(

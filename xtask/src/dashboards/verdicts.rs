@@ -94,13 +94,15 @@ impl Verdicts {
         yaml_serde::from_str(text).context("read dashboards/source/verdicts.yml")
     }
 
-    /// `verdict(KIND)`, and `at_least_warning(KIND)` for the things that have a fault.
+    /// `verdict(KIND)`, its code `no_data(KIND)`, and `at_least_warning(KIND)` for the things that
+    /// have a fault.
     pub(super) fn terms(&self) -> Result<Vec<(String, String)>> {
         let mut terms = Vec::new();
         for (name, kind) in &self.0 {
             let ranked = kind.ranked().with_context(|| name.clone())?;
             let is_mild = |(_, _, one): &&(_, _, Meaning)| one.verdict < Verdict::Warning;
             let first_fault = ranked.iter().filter(is_mild).count();
+            terms.push((format!("no_data({name})"), kind.no_data()?.to_string()));
             terms.push((format!("verdict({name})"), kind.query()?));
             terms.push((
                 format!("at_least_warning({name})"),
@@ -147,6 +149,12 @@ impl Kind {
             .collect()
     }
 
+    fn no_data(&self) -> Result<usize> {
+        let mut ranked = self.ranked()?.into_iter();
+        let found = ranked.find(|(_, _, one)| one.word == NO_DATA);
+        Ok(found.context("each kind needs the finding \"no data\"")?.0)
+    }
+
     fn codes(&self) -> Result<Vec<(String, Meaning<'_>)>> {
         let mut codes = Vec::new();
         for (rank, _, found) in self.ranked()? {
@@ -187,8 +195,7 @@ impl Kind {
         }
 
         if let Some(known) = &self.known {
-            let no_data = ranked.iter().find(|(_, _, one)| one.word == NO_DATA);
-            let (rank, ..) = no_data.context("`known` needs the finding \"no data\"")?;
+            let rank = self.no_data()?;
             let whole = self.whole.as_ref().unwrap_or(by);
             found = format!("{found} or on ({whole}) {rank} * group by ({by}) ({known})");
         }

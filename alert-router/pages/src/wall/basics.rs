@@ -39,12 +39,9 @@ const NUMBERS: [(&str, &str); 6] = [
     ),
 ];
 
-/// The queries with their names. Each has one series for each host and file system.
+/// The queries with their names.
 pub(super) fn queries() -> [(String, String); 6] {
-    NUMBERS.map(|(name, query)| {
-        let query = format!("max by (instance, mountpoint) ({})", fresh(query));
-        (name.to_owned(), query)
-    })
+    NUMBERS.map(|(name, query)| (name.to_owned(), fresh(query)))
 }
 
 #[derive(Clone, Debug, Default)]

@@ -36,7 +36,9 @@ fn places(classes: &str) -> String {
 pub(super) fn queries() -> impl Iterator<Item = (String, String)> {
     let (in_use, spare) = (places("!=\"spare\""), places("=\"spare\""));
     let smart = "smart_disk_info or on (instance, serial) smart_disk_gone_timestamp_seconds";
+    let taken = "zfs_disk_info and on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"}";
     let lists = [
+        ("taken", taken.into()),
         ("in use", in_use),
         ("spare", spare),
         ("smart", smart.into()),
@@ -56,7 +58,10 @@ pub(crate) struct Disk {
     pub(super) model: String,
     /// The pool and vdev of each of its partitions.
     places: Vec<(String, String)>,
+    /// It waits as a spare.
     pub(super) is_spare: bool,
+    /// It is a spare that stands in for another disk.
+    pub(super) is_taken: bool,
     pub(crate) verdict: Judged,
     /// By their names in [`NUMBERS`].
     numbers: BTreeMap<&'static str, f64>,
@@ -76,7 +81,7 @@ impl Disks {
         }
 
         let mut disks = BTreeMap::new();
-        for name in ["in use", "spare", "smart"] {
+        for name in ["in use", "spare", "taken", "smart"] {
             for series in answer.all(name) {
                 let serial = serial(series, answer.all("smart"));
                 // As in the verdict, a disk without a serial number is known by its name.
@@ -148,12 +153,14 @@ impl Disk {
             model: words::name(series.label("model")),
             places: Vec::new(),
             is_spare: series.label("number") == "spare",
+            is_taken: false,
             verdict,
             numbers: BTreeMap::new(),
         }
     }
 
     fn add(&mut self, series: &Series) {
+        self.is_taken |= series.label("number") == "taken";
         let (pool, vdev) = (series.label("pool"), series.label("vdev"));
         if !pool.is_empty() {
             self.places.push((pool.to_owned(), vdev.to_owned()));

@@ -122,32 +122,29 @@ impl Figure {
     ];
 
     fn query(self) -> Option<String> {
-        let of_pool = |value| {
-            format!(
-                "max by (instance, pool, state, function) ({})",
-                fresh(value)
-            )
-        };
         let age = fresh("time() - (backup_last_success_timestamp_seconds > 0)");
         let without_one = "backup_last_success_timestamp_seconds == 0";
         let lost = "on (job, instance, target, item) backup_lost_total > 0";
         Some(match self {
-            Figure::Tolerated => of_pool("zfs_pool_redundancy_remaining"),
-            Figure::Used => of_pool("1 - zfs_pool_available_bytes / zfs_pool_usable_bytes"),
+            Figure::Tolerated => fresh("zfs_pool_redundancy_remaining"),
+            Figure::Used => fresh("1 - zfs_pool_available_bytes / zfs_pool_usable_bytes"),
             Figure::FullIn => return None,
             Figure::LastState => {
-                "last_over_time(zfs_pool_state{state=~\"degraded|suspended|unavail|faulted\"}[12h]) == 1".to_owned()
+                "last_over_time(zfs_pool_state{state=~\"degraded|suspended\"}[12h]) == 1".to_owned()
             }
-            Figure::Size => of_pool("zfs_pool_usable_bytes"),
-            Figure::Designed => of_pool("zfs_pool_redundancy_designed"),
-            Figure::PoolState => of_pool("zfs_pool_state{state!=\"online\"} == 1"),
-            Figure::Scrubbed => of_pool("time() - zfs_pool_last_scrub_completed_timestamp_seconds"),
-            Figure::Scan => of_pool("zfs_scan_progress_ratio"),
+            Figure::Size => fresh("zfs_pool_usable_bytes"),
+            Figure::Designed => fresh("zfs_pool_redundancy_designed"),
+            Figure::PoolState => fresh("zfs_pool_state{state!=\"online\"} == 1"),
+            Figure::Scrubbed => fresh("time() - zfs_pool_last_scrub_completed_timestamp_seconds"),
+            Figure::Scan => fresh("zfs_scan_progress_ratio"),
             Figure::Nodes => format!("max by (cluster) ({})", fresh("quorum_failures_tolerable")),
             Figure::Voter => members("=\"voter\""),
             Figure::OtherMember => members("!=\"voter\""),
             Figure::Leader => format!("group by (cluster, node) ({})", fresh("quorum_leader_info")),
-            Figure::DueIn => format!("-{}", of_backup("time() - backup_deadline_timestamp_seconds")),
+            Figure::DueIn => format!(
+                "-{}",
+                of_backup("time() - backup_deadline_timestamp_seconds")
+            ),
             // Of backups that are made by hand, the newest one counts.
             Figure::Age => format!("{} or min by (instance, target) ({age})", of_backup(&age)),
             Figure::Waited => of_backup(
@@ -155,7 +152,9 @@ impl Figure {
                  / (backup_deadline_timestamp_seconds - backup_last_success_timestamp_seconds)",
             ),
             Figure::ReadBack => {
-                let age = fresh("time() - (backup_read_back_timestamp_seconds > 0) or backup_read_back_timestamp_seconds + Inf");
+                let age = fresh(
+                    "time() - (backup_read_back_timestamp_seconds > 0) or backup_read_back_timestamp_seconds + Inf",
+                );
                 format!(
                     "max by (instance, target) ({age} and on (job, instance, target, item) \
                      backup_expected_interval_seconds) or min by (instance, target) ({age})"
@@ -168,16 +167,23 @@ impl Figure {
                 "bottomk by (instance, target) (1, (time() - backup_last_attempt_timestamp_seconds) \
                  * on (job, instance, target, item) group_right () (backup_last_result == 1))",
             ),
-            Figure::Bytes => format!("sum by (instance, target) ({})", fresh("backup_last_size_bytes")),
+            Figure::Bytes => format!(
+                "sum by (instance, target) ({})",
+                fresh("backup_last_size_bytes")
+            ),
             Figure::Every => of_backup("backup_expected_interval_seconds"),
-            Figure::Volumes => format!("count by (instance, state) ({})", fresh("backup_data_state == 1")),
+            Figure::Volumes => format!(
+                "count by (instance, state) ({})",
+                fresh("backup_data_state == 1")
+            ),
             Figure::Copied => format!(
                 "topk by (instance) (100, max by (instance, data, target) (time() - backup_data_copy_timestamp_seconds \
                  and on (job, instance, type, data) {}))",
                 fresh("backup_data_state{state=\"covered\"} == 1")
             ),
             Figure::Uncovered => {
-                let data = fresh("backup_data_state{state=~\"none|dropped|late|unknown|new\"} == 1");
+                let data =
+                    fresh("backup_data_state{state=~\"none|dropped|late|unknown|new\"} == 1");
                 format!(
                     "topk by (instance) (100, max by (instance, data, state) (({data}) * on (job, instance, type, data) \
                      group_left () max by (job, instance, type, data) (backup_data_size_bytes) or -({data})))"

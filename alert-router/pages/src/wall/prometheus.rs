@@ -2,6 +2,7 @@
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use gjallarhorn_daemon::api::Api;
@@ -16,11 +17,13 @@ use super::tiles::{self, Details, Tile};
 use crate::verdicts::judged;
 
 /// How long an answer is shown before Prometheus is asked again.
-const FRESH: Duration = Duration::from_secs(20);
+const FRESH: Duration = Duration::from_secs(35);
 /// The same after the router's alerts have changed. In a storm they do all the time.
 const FRESH_AFTER_NEWS: Duration = Duration::from_secs(2);
 /// The same for the forecast of the pools.
 const FORECAST: Duration = Duration::from_secs(30 * 60);
+/// The most pools in it.
+const MOST_POOLS: usize = 1000;
 
 /// The alert Watchdog always fires, so without it no other alert can be there.
 const NO_RULES: &str =
@@ -125,19 +128,24 @@ impl Prometheus {
 
     /// Sends all queries at once. Each has the deadline of the client.
     async fn ask(&self) -> Result<Vec<Vec<Series>>, String> {
+        let count = Arc::new(AtomicUsize::new(0));
         let mut asked = JoinSet::new();
         for (at, text) in tiles::queries().into_iter().enumerate() {
-            let api = self.api.clone();
-            asked.spawn(async move { (at, query(&api, &text).await) });
+            let (api, count) = (self.api.clone(), count.clone());
+            asked.spawn(async move {
+                let series = query(&api, &text).await?;
+                // Here, so that no further responses pile up meanwhile.
+                if count.fetch_add(series.len(), Ordering::Relaxed) + series.len() > MOST_SERIES {
+                    return Err("too many series".to_owned());
+                }
+                Ok((at, series))
+            });
         }
 
         let mut responses = vec![Vec::new(); asked.len()];
         while let Some(done) = asked.join_next().await {
-            let (at, series) = done.map_err(|_| "stopped".to_owned())?;
-            responses[at] = series?;
-            if responses.iter().map(Vec::len).sum::<usize>() > MOST_SERIES {
-                return Err("too many series".to_owned());
-            }
+            let (at, series) = done.map_err(|_| "stopped".to_owned())??;
+            responses[at] = series;
         }
         Ok(responses)
     }
@@ -149,6 +157,7 @@ impl Prometheus {
         }
         let named = super::named::queries([(FULL_IN.to_owned(), judged::full_in().to_owned())]);
         let series = query(&self.api, &named.concat()).await;
-        *kept = series.ok().map(|series| (Instant::now(), series));
+        let series = series.ok().filter(|series| series.len() <= MOST_POOLS);
+        *kept = series.map(|series| (Instant::now(), series));
     }
 }

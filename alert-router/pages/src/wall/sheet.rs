@@ -141,7 +141,11 @@ fn disk(disk: &Disk) -> Line {
         number("age").map(age),
         Some(disk.model.clone()),
     ];
-    let spare = if disk.is_spare { ", spare" } else { "" };
+    let spare = if disk.is_spare || disk.is_taken {
+        ", spare"
+    } else {
+        ""
+    };
     Line {
         mark: Some(Mark::of_disk(disk)),
         cells: cells.map(Option::unwrap_or_default).into(),

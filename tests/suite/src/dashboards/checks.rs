@@ -133,6 +133,8 @@ fn check_query(query: &PanelQuery) -> Vec<String> {
     // As in `zpool status`, the errors of a disk count until somebody clears them.
     if raw
         .replace("zfs_vdev_errors_total{", "")
+        // This one only shows that a group of rules is loaded.
+        .replace("prometheus_rule_evaluation_failures_total{", "")
         .contains("_total{")
         && !raw.contains("rate(")
         && !raw.contains("increase(")

@@ -70,11 +70,6 @@ const EXCUSED: &[(&str, &str, &str)] = &[
         "no website of this house has a login",
     ),
     (
-        "gjallarhorn-house",
-        "layer=\"tcp\"",
-        "this house watches no port",
-    ),
-    (
         "gjallarhorn-hosts",
         " offset ",
         "the growth needs a day of data; `trend` has eight",

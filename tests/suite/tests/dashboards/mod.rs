@@ -9,6 +9,7 @@ mod named;
 mod shown;
 mod trend;
 mod upgrade;
+mod verdicts;
 mod wall;
 
 use std::path::PathBuf;
@@ -28,11 +29,13 @@ const ALERTS: &str = "families:
     labels:
       {alertname: any, alertstate: [pending, firing], severity: any, job: any, instance: any, cluster: any, node: any, pool: any, vdev: any,
        state: any, role: any, source: any, namespace: any, persistentvolumeclaim: any, check: any, target: any, item: any, part: any,
-       type: any, data: any, ups: any, device: any, condition: any, told_by: any, serial: any, app: any, file: any, rules: any}
+       type: any, data: any, ups: any, device: any, condition: any, told_by: any, serial: any, app: any, file: any, rules: any,
+       default_severity: any}
   - name: gjallarhorn:alert:state
     from: rules
     version: this checkout
-    labels: {alertname: any, alert_state: [fault, no_data], alert_id: any, alert_group: any, severity: any, job: any, instance: any}
+    labels: {alertname: any, alert_state: [fault, no_data], alert_id: any, alert_group: any, severity: any, job: any, instance: any,
+             cluster: any, node: any, pool: any, target: any, type: any, ups: any}
 ";
 
 fn folder() -> PathBuf {
@@ -74,13 +77,13 @@ fn the_files_fit_into_config_maps() -> Result<()> {
     Ok(())
 }
 
-/// The longest has the verdicts of a disk.
+/// The longest counts the disks with a fault, by their verdicts.
 #[test]
 fn every_query_can_be_read_in_the_editor() -> Result<()> {
     for query in generated()?.iter().flat_map(queries::panels) {
         let widest = query.raw.lines().map(str::len).max();
         assert!(
-            query.raw.len() <= 5800 && widest <= Some(240),
+            query.raw.len() <= 11_000 && widest <= Some(240),
             "{}: {}",
             query.place,
             query.raw
@@ -96,5 +99,14 @@ fn every_dashboard_passes_all_checks() -> Result<()> {
         |dashboard: &Value| [checks::check(dashboard, &metrics), layout::check(dashboard)].concat();
     let findings: Vec<String> = generated()?.iter().flat_map(check).collect();
     assert_eq!(findings, [""; 0]);
+    Ok(())
+}
+
+#[test]
+fn the_wall_page_uses_known_metrics_and_labels() -> Result<()> {
+    let metrics = KnownMetrics::of_checkout()?.with_foreign(ALERTS)?;
+    let queries = gjallarhorn_pages::wall::tiles::queries();
+    let findings = queries.iter().flat_map(|query| metrics.check("", query));
+    assert_eq!(Vec::from_iter(findings), [""; 0]);
     Ok(())
 }

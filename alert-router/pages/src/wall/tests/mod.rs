@@ -507,7 +507,7 @@ async fn the_queries_go_together_and_their_answer_is_shared_and_unknown_after_a_
     assert_eq!(asked.load(Ordering::SeqCst), count);
 
     tokio::time::pause();
-    tokio::time::advance(Duration::from_secs(20)).await;
+    tokio::time::advance(Duration::from_secs(35)).await;
     tokio::time::resume();
     let later = crate::verdicts::house(Some(&prometheus)).await;
     let problem = "Prometheus cannot be reached (status 503).";

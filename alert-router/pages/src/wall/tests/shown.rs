@@ -77,12 +77,7 @@ fn a_pool_has_the_words_of_zfs_its_forecast_and_a_mark_for_each_disk() {
     add_disk(&mut responses, "spare", "1", (Healthy, "ok"));
     add_disk(&mut responses, "spare", "3", (Critical, "failing"));
     add_disk(&mut responses, "in use", "10", (Critical, "gone"));
-    add_disk(
-        &mut responses,
-        "in use",
-        "2",
-        (Unknown, "spare, resilvering"),
-    );
+    add_disk(&mut responses, "in use", "2", (Unknown, "resilvering"));
     let state = json!({"instance": "odin:19134", "pool": "tank", "state": "degraded"});
     let figures = [
         ("Size", tank.clone(), "24e12"),
@@ -90,7 +85,12 @@ fn a_pool_has_the_words_of_zfs_its_forecast_and_a_mark_for_each_disk() {
         ("PoolState", state, "1"),
     ];
 
-    let page = with_figures(responses, &figures);
+    add_disk(&mut responses, "taken", "2", (Unknown, "resilvering"));
+    add_figures(&mut responses, &figures);
+    let page = page_of(&responses, None);
+    let id = tile_in(&page, "tank").split("?tile=").nth(1).unwrap();
+    let sheet = page_of(&responses, id.split('"').next());
+    assert!(sheet.contains(">resilvering, spare<"), "{sheet}");
     for words in [
         ">DEGRADED, can lose 2 disks, 1 spare<",
         ">61% of 22 TiB<",
