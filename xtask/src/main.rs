@@ -78,6 +78,11 @@ fn schemas(root: &Path) -> Result<()> {
     )?;
     printed(
         root,
+        "schemas/status.schema.json",
+        "gjallarhorn-router -- status --schema",
+    )?;
+    printed(
+        root,
         "schemas/alerts.schema.json",
         "gjallarhorn-router -- alerts schema",
     )

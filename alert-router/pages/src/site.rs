@@ -43,11 +43,12 @@ impl Pages for AllPages {
     }
 
     fn start(self: Box<Self>, daemon: Daemon<'_>, site: Site, tasks: &mut JoinSet<()>) -> Site {
+        let prometheus = daemon.prometheus.clone().map(Prometheus::new);
         let controls = Arc::new(Controls {
             access: daemon.access.clone(),
             shared: daemon.shared.clone(),
             events: daemon.events.clone(),
-            prometheus: Arc::new(daemon.prometheus.clone().map(Prometheus::new)),
+            prometheus: Arc::new(prometheus.map(|one| one.following(&daemon.shared))),
         });
         let mutes = Mutes::new(daemon.shared.clone(), daemon.alertmanagers.clone());
 
@@ -76,9 +77,16 @@ impl AllPages {
         let (shared, secrets) = (&daemon.shared, &daemon.credentials.secrets);
 
         // These change nothing.
+        let status = Arc::new(status::Status {
+            controls: controls.clone(),
+            ledger: daemon.ledger.clone(),
+            mutes: mutes.clone(),
+            secrets: secrets.clone(),
+            things: status::Things::default(),
+        });
         let mut routes = vec![
-            status::route(shared, secrets, mutes),
-            status::overview::route(controls, mutes),
+            status::route(&status),
+            status::overview::route(&status),
             wall::route(shared, secrets, &controls.prometheus, mutes),
             history::route(controls, &daemon.ledger),
             preview::route(shared, secrets),

@@ -16,7 +16,7 @@ Examples:
                                                       mail server accept the login? Sends nothing
   gjallarhorn-router check --prometheus http://127.0.0.1:9090 --alertmanager http://127.0.0.1:9093
                                                       and will every alert get from the exporters to this router?
-  sudo gjallarhorn-router status                      the hosts, what is open, and whether alerts arrive
+  sudo gjallarhorn-router status                      what is wrong, which data has no copy, and what has changed
   gjallarhorn-router alerts                           all alerts with their thresholds, waiting times and severities
   sudo gjallarhorn-router alerts apply                use what you have changed in /etc/gjallarhorn/alerts.yaml
   gjallarhorn-router send-test                        one message of each severity, by the routes: did it ring?
@@ -79,8 +79,8 @@ pub(crate) enum Command {
     /// is reported as "not checked". Exit code 0 if nothing failed, 1 if something did, 2 if the
     /// file is bad.
     Check(CheckOptions),
-    /// Show the hosts and their versions, the open alerts, and when alerts were last proven to
-    /// arrive
+    /// Show what is wrong, which data has no copy, when each pool is full, what changed this week,
+    /// and the hosts with their versions
     ///
     /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers and
     /// runs with the file, even while alerts are open.
@@ -88,6 +88,9 @@ pub(crate) enum Command {
         /// Print JSON
         #[arg(long)]
         json: bool,
+        /// Print the JSON Schema of that, and ask no router
+        #[arg(long, conflicts_with = "json")]
+        schema: bool,
     },
     /// Show what happened to an alert: when it was received, what was decided, and each attempt to
     /// send it

@@ -12,6 +12,7 @@ fn the_schemas_are_up_to_date() -> Result<()> {
     for (file, name, command) in [
         ("exporter", "gjallarhorn-exporter", &["schema"][..]),
         ("router", "gjallarhorn-router", &["schema"]),
+        ("status", "gjallarhorn-router", &["status", "--schema"]),
         ("alerts", "gjallarhorn-router", &["alerts", "schema"]),
     ] {
         let printed = std::process::Command::new(program(name)?)

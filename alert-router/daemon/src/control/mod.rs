@@ -1,8 +1,11 @@
 //! What commands ask the running router: the paths, and the bodies that both sides know.
 //!
-//! `overview` is the answer to `status`, and `running` says which configuration is in force. The
-//! crate of the pages serves all routes but that last one.
+//! `overview` is the answer to `status`. `house` is a part of it, which `answers` puts into words.
+//! `running` says which configuration is in force. The crate of the pages serves all routes but
+//! that last one.
 
+pub mod answers;
+pub mod house;
 pub mod overview;
 pub mod running;
 

@@ -1,14 +1,21 @@
 //! The body of `GET /v1/status`. The pages make it, and `status` and `check` read it.
 
+use schemars::JsonSchema;
+use schemars::generate::SchemaSettings;
 use serde::{Deserialize, Serialize};
+
+use super::house::{House, Verdict};
 
 /// The path.
 pub const PATH: &str = "/v1/status";
 
-/// The body. `docs/router.md` describes its fields.
-#[derive(Debug, Serialize, Deserialize)]
+/// What the running router knows of the house. Later releases may add fields.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Overview {
-    /// The verdict over all.
+    /// The worst of the alerts, the subjects and the router itself.
+    #[serde(default)]
+    pub verdict: Verdict,
+    /// What the alerts say, and whether they are known to arrive.
     pub state: State,
     /// That of the router.
     pub version: String,
@@ -16,30 +23,42 @@ pub struct Overview {
     pub hosts: Vec<Host>,
     /// The groups of alerts that are open.
     pub open: Vec<Open>,
-    /// One line for each thing that is muted. The running router may be of an earlier release.
+    /// One line for each thing that is muted.
     #[serde(default)]
     pub muted: Vec<String>,
     /// One line for each alert that Alertmanager has, and has not sent yet.
     #[serde(default)]
     pub arriving: Vec<String>,
-    /// `None` if no Watchdog alert has arrived since the start.
+    /// The age of the last Watchdog alert; `null` if none has arrived since the start.
     pub watchdog_age_seconds: Option<u64>,
     /// What is wrong with the router, or what it cannot see, as sentences.
     pub problems: Vec<String>,
+    /// The things of the house, and its last week.
+    #[serde(flatten)]
+    pub house: House,
 }
 
 impl Overview {
     /// Adds a problem. With one, the state is not healthy.
     pub fn add_problem(&mut self, problem: String) {
         self.problems.push(problem);
+        self.verdict = self.verdict.max(Verdict::Unknown);
         if matches!(self.state, State::Healthy) {
             self.state = State::Unknown;
         }
     }
+
+    /// Its JSON Schema.
+    pub fn schema() -> String {
+        let generator = SchemaSettings::draft07().for_serialize().into_generator();
+        let mut schema = generator.into_root_schema_for::<Self>();
+        schema.insert("title".to_owned(), "gjallarhorn-router status".into());
+        format!("{:#}\n", schema.to_value())
+    }
 }
 
 /// The verdict over all hosts and alerts.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum State {
     /// Everything is seen, and nothing is wrong.
@@ -51,7 +70,7 @@ pub enum State {
 }
 
 /// One exporter.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 pub struct Host {
     /// Its label `instance`.
     pub name: String,
@@ -59,14 +78,14 @@ pub struct Host {
     pub job: String,
     /// Whether its last scrape has worked.
     pub up: bool,
-    /// `None` while it does not answer.
+    /// `null` while it does not answer.
     pub version: Option<String>,
     /// The roles that it runs, sorted.
     pub roles: Vec<String>,
 }
 
 /// One group of alerts.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Open {
     /// The id of the group.
     pub id: String,

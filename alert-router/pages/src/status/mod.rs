@@ -1,24 +1,32 @@
-//! The page `/`: the alerts that fire, and whether notifications are delivered.
+//! The page `/`: the alerts that fire, how the house is, and whether notifications are delivered.
 //!
-//! `senders` says whether their alerts arrive, and `overview` is the same as JSON, for `status`.
+//! `house` collects the verdicts and the last week, and `senders` says whether their alerts arrive.
+//! `overview` is the same as JSON, for `status`.
 
+mod house;
 pub(crate) mod overview;
 mod senders;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use askama::Template;
+use gjallarhorn_daemon::control::answers::Answer;
+use gjallarhorn_daemon::control::house::{House, Verdict};
+use gjallarhorn_daemon::control::overview::Host;
+use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::secrets::Secrets;
 use gjallarhorn_daemon::shared::{JournalState, Shared};
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_engine::{TargetName, TargetStatus, Timestamp};
 use gjallarhorn_service::http::Route;
 
+use crate::Controls;
 use crate::facts::muted::{Entry, Listing, Mutes};
 use crate::facts::problems::{Problem, facts_about, page_path};
 use crate::frame::{AGAIN, frame};
 use crate::mute::close;
+pub(crate) use house::Things;
 
 /// Lines on the page; a storm has more than anybody reads.
 const SHOWN: usize = 20;
@@ -32,6 +40,9 @@ struct Page<'a> {
     troubles: Vec<Problem>,
     arriving: Vec<String>,
     muted: Vec<Entry>,
+    answers: Vec<Answer>,
+    /// The hosts by the version of their exporters.
+    versions: BTreeMap<&'a str, String>,
     /// The hosts that a person works on, and until when.
     maintenance: Vec<(String, Timestamp)>,
     targets: Vec<(TargetName, TargetStatus)>,
@@ -40,15 +51,33 @@ struct Page<'a> {
     now: Timestamp,
 }
 
-pub(crate) fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, mutes: &Arc<Mutes>) -> Route {
-    let parts = (shared.clone(), secrets.clone(), mutes.clone());
+/// What the page and its JSON are made of.
+pub(crate) struct Status {
+    pub(crate) controls: Arc<Controls>,
+    pub(crate) ledger: Arc<LedgerReader>,
+    pub(crate) mutes: Arc<Mutes>,
+    pub(crate) secrets: Arc<Secrets>,
+    pub(crate) things: Things,
+}
+
+pub(crate) fn route(status: &Arc<Status>) -> Route {
+    let status = status.clone();
     Route::get("/", move |_| {
-        let (shared, secrets, mutes) = parts.clone();
-        async move { crate::answer(secrets.scrub(&page(&shared, mutes.list().await))) }
+        let status = status.clone();
+        async move {
+            let controls = &status.controls;
+            let (muted, house, hosts) = tokio::join!(
+                status.mutes.list(),
+                house::house(&status),
+                overview::hosts(controls),
+            );
+            let page = page(&controls.shared, muted, &house, &hosts.unwrap_or_default());
+            crate::answer(status.secrets.scrub(&page))
+        }
     })
 }
 
-fn page(shared: &Shared, muted: Listing) -> String {
+fn page(shared: &Shared, muted: Listing, house: &House, hosts: &[Host]) -> String {
     let now = shared.clock.now();
     let mut problems = problems(shared);
     problems.extend(muted.problem.clone());
@@ -58,12 +87,13 @@ fn page(shared: &Shared, muted: Listing) -> String {
     if problems.is_empty() {
         problems.extend(gaps(&targets, &senders));
     }
+    problems.extend(house.subjects_problem.clone());
     let unsent = muted.untold().count();
     let groups = shared.engine().firing_groups();
     let troubles = crate::facts::problems::problems(groups);
     let class = match (troubles.as_slice(), problems.as_slice()) {
-        _ if unsent > 0 => "bad",
-        ([], []) => "good",
+        _ if unsent > 0 || house.verdict() >= Verdict::Warning => "bad",
+        ([], []) if house.verdict() == Verdict::Healthy => "good",
         (_, []) if troubles.iter().all(Problem::is_unknown) => "unknown",
         _ => "bad",
     };
@@ -74,7 +104,11 @@ fn page(shared: &Shared, muted: Listing) -> String {
         .collect();
     let has_delivered = |(_, target): &(_, TargetStatus)| target.last_delivery_at.is_some();
     let gets_through = targets.iter().all(has_delivered) && maintenance.is_empty();
-    let title = title(&troubles, unsent, problems.len(), gets_through);
+    let is_quiet = troubles.is_empty() && unsent == 0 && problems.is_empty();
+    let title = match house.headline() {
+        Some(headline) if is_quiet => headline.to_owned(),
+        _ => title(&troubles, unsent, problems.len(), gets_through),
+    };
     let page = Page {
         title: &title,
         class,
@@ -82,6 +116,8 @@ fn page(shared: &Shared, muted: Listing) -> String {
         troubles,
         arriving: muted.arriving_lines(),
         muted: muted.entries,
+        answers: house.answers(),
+        versions: versions(hosts),
         maintenance,
         targets,
         senders,
@@ -89,6 +125,29 @@ fn page(shared: &Shared, muted: Listing) -> String {
         now,
     };
     frame(&title, "/", AGAIN, &page.to_string())
+}
+
+fn versions(hosts: &[Host]) -> BTreeMap<&str, String> {
+    let mut names: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for host in hosts {
+        let version = match host.up {
+            true => host.version.as_deref().unwrap_or("no version"),
+            false => "no answer",
+        };
+        names.entry(version).or_default().insert(&host.name);
+    }
+    let line = |(version, names)| (version, Vec::from_iter::<BTreeSet<&str>>(names).join(", "));
+    names.into_iter().map(line).collect()
+}
+
+/// The class that gives the word of a verdict its colour.
+fn colour(verdict: &Verdict) -> &'static str {
+    match verdict {
+        Verdict::Healthy => "good",
+        Verdict::Unknown => "unknown",
+        Verdict::Warning => "warned",
+        Verdict::Critical => "bad",
+    }
 }
 
 /// What the tables show to be missing, as whole sentences.

@@ -1,35 +1,43 @@
-//! `GET /v1/status`: the hosts, what is open, and whether alerts are known to arrive. The command
-//! `status` prints it.
+//! `GET /v1/status`: what is open, whether alerts are known to arrive, and how the house is. The
+//! command `status` prints it.
 
 use std::sync::Arc;
 
 use gjallarhorn_daemon::api::prometheus::{Series, query};
+use gjallarhorn_daemon::control::house::{House, Verdict};
 use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH, State};
 use gjallarhorn_daemon::names::DEFAULT_SENDER;
 use gjallarhorn_engine::{FiringGroup, Severity};
 use gjallarhorn_service::http::{Answer, Route};
 
-use crate::facts::muted::{Listing, Mutes};
+use super::Status;
+use super::house::house;
+use crate::facts::muted::Listing;
 use crate::{Controls, status};
 
 /// The jobs are those of the rules.
 const EXPORTERS: &str = r#"{__name__=~"up|gjallarhorn_build_info|gjallarhorn_role_active",job=~".*gjallarhorn-exporter.*"}"#;
 
-pub(crate) fn route(controls: &Arc<Controls>, mutes: &Arc<Mutes>) -> Route {
-    let guard = controls.access.guard();
-    let controls = controls.clone();
-    let mutes = mutes.clone();
-    Route::get(PATH, move |_| answer(controls.clone(), mutes.clone())).guard(guard)
+pub(crate) fn route(status: &Arc<Status>) -> Route {
+    let guard = status.controls.access.guard();
+    let status = status.clone();
+    Route::get(PATH, move |_| answer(status.clone())).guard(guard)
 }
 
-async fn answer(controls: Arc<Controls>, mutes: Arc<Mutes>) -> Answer {
-    let muted = mutes.list().await;
-    match serde_json::to_string_pretty(&overview(&controls, &muted).await) {
-        Ok(body) => Answer::of(200, "application/json", body + "\n"),
+async fn answer(status: Arc<Status>) -> Answer {
+    let controls = &status.controls;
+    let alerts = async { overview(controls, &status.mutes.list().await).await };
+    let (mut overview, house) = tokio::join!(alerts, house(&status));
+    overview.verdict = overview.verdict.max(house.verdict());
+    overview.house = house;
+
+    match serde_json::to_string_pretty(&overview) {
+        Ok(body) => Answer::of(200, "application/json", status.secrets.scrub(&body) + "\n"),
         Err(error) => Answer::text(500, format!("{error}\n")),
     }
 }
 
+/// The alerts, the exporters and the router, without the rest of the house.
 pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     let (hosts, shared) = (hosts(controls).await, &controls.shared);
     let (now, mut problems) = (shared.clock.now(), status::problems(shared));
@@ -54,6 +62,14 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     } else {
         State::Unknown
     };
+    let is_critical =
+        |group: &FiringGroup| group.severity == Severity::Critical && group.unknown_since.is_none();
+    let verdict = match state {
+        State::Healthy => Verdict::Healthy,
+        State::Unknown => Verdict::Unknown,
+        State::Faulty if groups.iter().any(is_critical) => Verdict::Critical,
+        State::Faulty => Verdict::Warning,
+    };
     let open = |group: FiringGroup| Open {
         id: group.id.0,
         severity: group.severity.as_str().to_owned(),
@@ -68,6 +84,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         groups.into_iter().map(open).collect(),
     );
     Overview {
+        verdict,
         state,
         version,
         hosts,
@@ -76,11 +93,12 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         arriving: muted.arriving_lines(),
         watchdog_age_seconds,
         problems,
+        house: House::default(),
     }
 }
 
 /// The error is a sentence that says why none is known.
-async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
+pub(super) async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
     let Some(prometheus) = controls.prometheus.as_ref() else {
         return Err(
             "The hosts are not known, because the configuration has no `prometheus`.".into(),

@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_client::Method;
+use gjallarhorn_daemon::control::answers::Answer;
+use gjallarhorn_daemon::control::house::Verdict;
 use gjallarhorn_daemon::control::overview::{Host, Overview, PATH, State};
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_install::flags::Options;
@@ -43,12 +45,20 @@ pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
     code
 }
 
+/// Prints the schema of the JSON.
+pub(super) fn schema() -> ExitCode {
+    report(Ok(Overview::schema()))
+}
+
 fn text(overview: &Overview) -> String {
     let age = |seconds| ago(Duration::from_secs(seconds));
     let title = match overview.state {
-        State::Healthy => "Nothing is wrong.",
-        State::Faulty => "Something is wrong.",
-        State::Unknown => "No fault is seen, but not everything is known.",
+        State::Faulty => "Something is wrong",
+        State::Unknown if overview.verdict < Verdict::Warning => {
+            "No fault is seen, but not everything is known"
+        }
+        State::Unknown if !overview.open.is_empty() => "Something is wrong",
+        _ => overview.house.headline().unwrap_or("Nothing is wrong"),
     };
     // Each host of several that went away together has an alert with the same line.
     let mut lines = BTreeSet::new();
@@ -79,16 +89,31 @@ fn text(overview: &Overview) -> String {
         }
         None => "The path from Prometheus was not proven since the router started.".to_owned(),
     };
+    let problems = &overview.problems;
+    let of_subjects = overview.house.subjects_problem.clone();
+    let of_subjects = of_subjects.filter(|problem| !problems.contains(problem));
     let router = section(
         &format!("Router {}", overview.version),
-        [chain].into_iter().chain(overview.problems.clone()),
+        [chain]
+            .into_iter()
+            .chain(problems.clone())
+            .chain(of_subjects),
     );
+    let answers: String = overview.house.answers().into_iter().map(answer).collect();
     format!(
-        "{title}\n{}{}{}{router}",
+        "{title}.\n{}{}{answers}{}{router}",
         section("Open", open.chain(overview.arriving.clone())),
         section("Muted", overview.muted.iter().cloned()),
         section("Hosts", hosts)
     )
+}
+
+fn answer(answer: Answer) -> String {
+    let line = |(verdict, line): (Option<Verdict>, String)| match verdict {
+        Some(verdict) => format!("{:8}  {line}", verdict.word()),
+        None => line,
+    };
+    section(answer.title, answer.lines.into_iter().map(line))
 }
 
 /// One line for all exporters of a host.

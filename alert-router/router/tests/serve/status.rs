@@ -184,6 +184,37 @@ fn alerts_with_the_same_line_are_printed_once() {
 }
 
 #[test]
+fn the_week_has_what_began_and_what_ended_on_the_page_in_the_text_and_as_json() {
+    let router = Router::with_token("");
+    post(&router, "Tank");
+    post(&router, "Usb");
+    let end = webhook("Usb").replace("firing", "resolved");
+    let (code, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &end);
+    assert_eq!(code, 200);
+
+    let ended = "odin: Usb is gone (no longer reported after ";
+    router.until("/", ended);
+    let (_, text) = router.command(&["status"]);
+    assert!(text.contains(ended), "{text}");
+    let status = status(&router);
+    let week = status["week"].as_array().expect("is a list");
+    assert!(
+        week.iter()
+            .any(|one| one["standing"] == "no_longer_reported")
+    );
+    assert_eq!(status["verdict"], "critical");
+
+    let (_, schema) = router.command(&["status", "--schema"]);
+    let schema: Value = serde_json::from_str(&schema).expect("is JSON");
+    let keys = |value: &Value| {
+        value
+            .as_object()
+            .map(|all| Vec::from_iter(all.keys().cloned()))
+    };
+    assert_eq!(keys(&schema["properties"]), keys(&status));
+}
+
+#[test]
 fn an_age_stands_apart_from_the_line() {
     let router = Router::with_token("");
     post(&router, "Tank");
@@ -199,7 +230,7 @@ fn the_title_says_that_messages_get_through_only_while_the_page_shows_it() {
     router.until("/", "not tried yet");
     router.until("/", ">Nothing is wrong</h1>");
 
-    // Without a Watchdog alert, the end of an alert needs no proof.
+    // Without a Watchdog alert, an alert ends at once.
     let router = Router::with_token("");
     post(&router, "Tank");
     router.until("/", "takes messages");
