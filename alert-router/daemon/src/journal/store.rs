@@ -10,6 +10,7 @@ use gjallarhorn_service::whole_file::{Access, Draft};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, ErrorCode, OpenFlags, Transaction};
 use tracing::warn;
+use url::Url;
 
 use super::FILE;
 use super::entry::{Entry, sign};
@@ -86,15 +87,7 @@ impl Store {
     /// There is none, it is of a newer version, or SQLite cannot read it without writing.
     pub fn open_read_only(directory: &Path) -> Result<Self, JournalError> {
         let path = directory.join(FILE);
-        // Without locks SQLite keeps the index of the log in memory, and needs no room for
-        // `journal.db-shm`.
-        let connection = Connection::open_with_flags_and_vfs(
-            &path,
-            OpenFlags::SQLITE_OPEN_READ_ONLY,
-            "unix-none",
-        )?;
-        connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
-        connection.execute_batch("PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY")?;
+        let connection = open_without_writing(&path)?;
         refuse_newer(&connection, &path)?;
         if applied(&connection)? == 1 {
             connection.execute_batch(FEWER_PAGES_AS_VIEWS)?;
@@ -172,6 +165,27 @@ impl Store {
     pub(super) fn connection(&self) -> &Connection {
         &self.connection
     }
+}
+
+/// Opens a journal where SQLite can create no file beside it. It takes no locks.
+pub(crate) fn open_without_writing(path: &Path) -> rusqlite::Result<Connection> {
+    let log = fs::metadata(path.with_extension("db-wal"));
+    let mut url = std::path::absolute(path)
+        .ok()
+        .and_then(|path| Url::from_file_path(path).ok())
+        .ok_or_else(|| rusqlite::Error::InvalidPath(path.to_owned()))?;
+    // Without a log all is in the file, and SQLite must not try to make one.
+    if log.is_err_and(|error| error.kind() == io::ErrorKind::NotFound) {
+        url.set_query(Some("immutable=1"));
+    }
+
+    // Without locks SQLite keeps the index of the log in memory, and needs no room for
+    // `journal.db-shm`.
+    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
+    let connection = Connection::open_with_flags_and_vfs(url.as_str(), flags, "unix-none")?;
+    connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
+    connection.execute_batch("PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY")?;
+    Ok(connection)
 }
 
 /// The cache has room for the pages of one commit of the ledger, or they would be written twice.

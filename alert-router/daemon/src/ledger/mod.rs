@@ -12,9 +12,8 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use rusqlite::types::ValueRef;
-use rusqlite::{Connection, OpenFlags, OptionalExtension, Row};
+use rusqlite::{Connection, ErrorCode, OpenFlags, OptionalExtension, Row};
 use serde_json::{Value, json};
-use url::Url;
 
 use crate::endpoint::refusals;
 use crate::journal::{FILE, store};
@@ -39,20 +38,13 @@ fn open(directory: &Path) -> Result<Connection, LedgerError> {
     }
     let connection = Connection::open_with_flags(&path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
     connection.busy_timeout(std::time::Duration::from_secs(2))?;
-    let Err(failure) = connection.pragma_update(None, "cache_size", -512) else {
-        return Ok(connection);
-    };
 
-    // SQLite wants to create the log, which this user or this disk may not allow. Without a log no
-    // router has the file open, and all is in it.
-    let url = Url::from_file_path(std::path::absolute(&path).unwrap_or(path));
-    match url {
-        Ok(url) if !directory.join(format!("{FILE}-wal")).exists() => {
-            let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
-            let url = format!("{url}?immutable=1");
-            Ok(Connection::open_with_flags(url, flags)?)
-        }
-        _ => Err(failure.into()),
+    // This is the first read. It needs the log and its index, which a full disk or a user who
+    // cannot write does not get.
+    match connection.pragma_update(None, "cache_size", -512) {
+        Ok(()) => Ok(connection),
+        Err(busy) if busy.sqlite_error_code() == Some(ErrorCode::DatabaseBusy) => Err(busy.into()),
+        Err(_) => Ok(store::open_without_writing(&path)?),
     }
 }
 

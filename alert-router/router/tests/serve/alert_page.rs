@@ -7,11 +7,15 @@ use super::*;
 
 /// Sends an alert of the shipped rules about a pool.
 fn send(router: &Router, name: &str, severity: &str, pool: &str, status: &str, minute: u8) {
-    let alert = json!({
+    let mut alert = json!({
         "status": status, "startsAt": format!("2026-01-05T02:{minute:02}:00Z"), "fingerprint": format!("{name}{pool}"),
         "labels": {"alertname": name, "severity": severity, "instance": "odin", "job": "a", "pool": pool},
         "annotations": {"summary": format!("odin: pool {pool} has {name}"), "runbook_url": format!("/runbooks/{name}")},
     });
+    if status == "resolved" {
+        alert["endsAt"] = json!("2026-01-05T02:20:00Z");
+        alert["annotations"]["evidence"] = json!("fault 1767579600 1767579600 pool");
+    }
     let webhook = json!({"groupKey": format!("{name}{pool}"), "groupLabels": alert["labels"], "status": status, "alerts": [alert]});
     assert_eq!(
         router
@@ -155,7 +159,7 @@ fn the_page_of_the_newest_episode_keeps_its_name_and_runbook_after_the_end() {
         "firing",
         10,
     );
-    router.until("/preview", "has ZfsPoolSuspended");
+    router.until("/metrics", r#"outcome="delivered"} 1"#);
     let path = links(&router, "/").remove(0);
     send(
         &router,
@@ -179,7 +183,7 @@ fn the_page_of_the_newest_episode_keeps_its_name_and_runbook_after_the_end() {
 fn the_history_filters_and_an_earlier_episode_keeps_its_page() {
     let router = Router::with_token("");
     send(&router, "ZfsPoolDegraded", "critical", "tank", "firing", 10);
-    router.until("/preview", "has ZfsPoolDegraded");
+    router.until("/metrics", r#"outcome="delivered"} 1"#);
     send(
         &router,
         "ZfsPoolDegraded",
@@ -226,7 +230,7 @@ fn the_history_filters_and_an_earlier_episode_keeps_its_page() {
     );
     let page = router.ask("GET", "/history", "").1;
     assert!(
-        page.contains("aria-label=\"critical: 1, no data: 29\""),
+        page.contains("aria-label=\"critical: 30\""),
         "{page}"
     );
 

@@ -5,6 +5,7 @@ use std::io;
 use flate2::Compression;
 use flate2::read::{GzDecoder, GzEncoder};
 use gjallarhorn_daemon::journal::Store;
+use gjallarhorn_daemon::ledger::episodes::since;
 use gjallarhorn_rig::wait::unix_now;
 use rusqlite::Connection;
 use rusqlite::config::DbConfig;
@@ -62,9 +63,8 @@ pub(super) fn record(incident: &Incident, to: &Path) -> Result<()> {
     )?)
 }
 
-/// Puts a recorded journal into `folder` and its messages into the fake Discord, which gives them
-/// the same ids again. Returns the ids of the mails.
-fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String>> {
+/// Puts a recorded journal into `folder`.
+pub(super) fn unpack(from: &Path, folder: &Path) -> Result<()> {
     for name in FILES {
         let Ok(file) = fs::File::open(from.join(format!("{name}.gz"))) else {
             continue;
@@ -74,6 +74,13 @@ fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String
             &mut fs::File::create(folder.join(name))?,
         )?;
     }
+    Ok(())
+}
+
+/// The same, and puts its messages into the fake Discord, which gives them the same ids again.
+/// Returns the ids of the mails.
+fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String>> {
+    unpack(from, folder)?;
     let sent: Sent = serde_json::from_slice(&fs::read(from.join("sent.json"))?)?;
     for message in &sent.discord {
         // The fake Discord has a rate limit, like the real one.
@@ -109,7 +116,7 @@ fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String
 }
 
 /// Changes a journal. That of a killed router keeps its log.
-fn change(folder: &Path, sql: &str) -> Result<()> {
+pub(super) fn change(folder: &Path, sql: &str) -> Result<()> {
     let has_log = folder.join("journal.db-wal").exists();
     let connection = Connection::open(folder.join("journal.db"))?;
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, has_log)?;
@@ -128,7 +135,7 @@ pub(super) fn restored(release: &'static str, ending: &str) -> Result<(Incident,
 }
 
 /// Runs a test for each release and ending, all at once because they mostly wait.
-fn each(test: fn(&'static str, &'static str) -> Result<()>) -> Result<()> {
+pub(super) fn each(test: fn(&'static str, &'static str) -> Result<()>) -> Result<()> {
     each_of(&RELEASES, test)
 }
 
@@ -196,6 +203,7 @@ fn an_upgrade_on_a_full_disk_sends_what_waited_and_loses_nothing() -> Result<()>
             http::get(&incident.router.url("/-/ready"))?.status == 503,
             "the disk is not full"
         );
+        ensure!(http::get(&incident.router.url("/history"))?.status == 200);
         incident.router.on_disk("rm \"$1/filler\"")?;
         until("the journal", DEFAULT_TIMEOUT, || {
             http::get(&incident.router.url("/-/ready"))
@@ -223,6 +231,9 @@ fn a_migration_that_is_killed_at_any_point_loses_nothing() -> Result<()> {
             && fs::read(state.join(FILES[0]))? == journal
     );
     assert!(whole.checkpoint.is_some() && whole.events.iter().any(|event| event.webhook.is_some()));
+    let episodes = since(state, 0, 100)?;
+    assert_eq!(episodes.len(), 5);
+
     for written in (log_before.len()..log.len()).step_by(3000) {
         let folder = temporary()?;
         fs::write(folder.path().join(FILES[0]), &journal)?;
@@ -231,10 +242,12 @@ fn a_migration_that_is_killed_at_any_point_loses_nothing() -> Result<()> {
             Store::open_read_only(folder.path())?.load()? == whole,
             "read-only, after {written} bytes"
         );
+        assert_eq!(since(folder.path(), 0, 100)?, episodes, "{written} bytes");
         assert!(
             Store::open(folder.path())?.load()? == whole,
             "after {written} bytes"
         );
+        assert_eq!(since(folder.path(), 0, 100)?, episodes, "{written} bytes");
     }
     Ok(())
 }
@@ -275,8 +288,9 @@ fn a_journal_that_cannot_be_opened_is_reported_and_read_later() -> Result<()> {
     change(incident.router.state(), "ALTER TABLE away RENAME TO inbox")?;
     incident.message("pool third")?;
     let page = http::get(&incident.router.url("/"))?.text();
+    let wrong = page.split("This week").next().unwrap_or_default();
     assert!(
-        page.contains("pool first") && !page.contains("cannot open its journal"),
+        wrong.contains("pool first") && !wrong.contains("cannot open its journal"),
         "{page}"
     );
     Ok(())

@@ -48,6 +48,21 @@ fn the_router_is_upgraded_between_the_losses_of_two_disks() -> Result<()> {
 
 #[test]
 #[ignore = "needs the programs of the last release"]
+fn the_history_of_the_release_is_recorded() -> Result<()> {
+    let release = LAST_RELEASE;
+    let mut incident = Incident::new(release, None)?;
+    incident.router.release = Some(built(release)?.join("bin").join(ROUTER));
+    history::play(&mut incident)?;
+
+    let folder = recording(release, history::RECORDED);
+    if !folder.exists() {
+        journal::record(&incident, &folder)?;
+    }
+    history::ensure_whole(incident.router.state())
+}
+
+#[test]
+#[ignore = "needs the programs of the last release"]
 fn the_exporter_uses_the_last_good_file_and_the_array_of_a_release() -> Result<()> {
     let release = LAST_RELEASE;
     let old = built(release)?.join("bin").join(EXPORTER);

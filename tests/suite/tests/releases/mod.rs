@@ -9,6 +9,7 @@
 
 mod behaviour;
 mod defaults;
+mod history;
 mod incident;
 mod interface;
 mod journal;
@@ -44,6 +45,8 @@ const RELEASES: [&str; 7] = [
     LAST_RELEASE,
 ];
 const FIRST: &str = "d73b1ff";
+/// The last release whose journal has no table of episodes.
+const WITHOUT_EPISODES: &str = "076cba85";
 const EXPORTER: &str = "gjallarhorn-exporter";
 const ROUTER: &str = "gjallarhorn-router";
 
