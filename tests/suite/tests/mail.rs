@@ -186,7 +186,7 @@ fn a_mail_is_sent_while_discord_is_down_and_nothing_rings_twice() -> Result<()> 
     })?;
     assert_eq!(
         router
-            .post(&body(&[degraded("tank").over("2026-01-05T02:20:00Z")]))?
+            .post(&body(&[degraded("tank").healed("2026-01-05T02:20:00Z")]))?
             .status,
         200
     );
