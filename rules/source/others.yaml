@@ -54,6 +54,11 @@
     kinds: [about_any_program, about_pods]
     waits_for_cause: [{for: 5m}]
 
+# Those that Grafana makes by itself.
+- {alerts: [TestAlert], router: {kinds: [test_of_grafana]}}
+- {alerts: [DatasourceError], router: {kinds: [query_fails]}}
+- {alerts: [DatasourceNoData], router: {kinds: [query_finds_nothing]}}
+
 # This one is the router's own.
 - alerts: [SenderSilent]
   router:

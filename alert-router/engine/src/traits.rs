@@ -44,6 +44,12 @@ pub enum AlertKind {
     NeverPlanned,
     /// It only serves the inhibit rules of an Alertmanager.
     ForNobody,
+    /// The button *Test* of Grafana sends it.
+    TestOfGrafana,
+    /// Grafana sends it for a rule whose query fails.
+    QueryFails,
+    /// The same for one that finds no data.
+    QueryFindsNothing,
 }
 
 #[derive(Deserialize)]

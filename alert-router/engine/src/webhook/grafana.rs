@@ -1,6 +1,7 @@
 //! What is special about the alerts of Grafana (its package `ngalert`, and `grafana/alerting`).
 
 use super::{Alert, Labels};
+use crate::traits::AlertKind;
 
 /// Whether Grafana has ended an alert for another reason than health: its series or its data is
 /// missing, or its rule was paused, changed or deleted.
@@ -10,15 +11,16 @@ pub(crate) fn has_not_recovered(alert: &Alert) -> bool {
 
 /// Whether the labels are those of the alert that the button *Test* sends. No end follows it.
 pub(crate) fn is_test<'a>(label: impl Fn(&str) -> Option<&'a str>) -> bool {
-    label("alertname") == Some("TestAlert") && label("instance") == Some("Grafana")
+    let name = label("alertname").unwrap_or_default();
+    AlertKind::TestOfGrafana.includes(name) && label("instance") == Some("Grafana")
 }
 
 /// An alert about a rule that cannot be evaluated has the annotations of that rule, which describe
 /// a fault that nobody has seen. These are shown instead; `None` for any other alert.
 pub(crate) fn annotations(alert: &Alert) -> Option<Labels> {
     let problem = match alert.labels.get("alertname")?.as_str() {
-        "DatasourceError" => "Grafana cannot read its data",
-        "DatasourceNoData" => "Grafana finds no data for it",
+        name if AlertKind::QueryFails.includes(name) => "Grafana cannot read its data",
+        name if AlertKind::QueryFindsNothing.includes(name) => "Grafana finds no data for it",
         _ => return None,
     };
     let summary = format!("{}: {problem}", alert.labels.get("rulename")?);
