@@ -256,3 +256,35 @@ fn others(problems: &[Problem], rows: &[&Row]) -> String {
         (None, count) => format!("{count} more alerts, marked below"),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::{NOW, alert};
+    use super::*;
+
+    #[test]
+    fn another_site_is_text_and_a_long_maintenance_names_its_day() {
+        let foreign = FiringGroup {
+            runbook_url: Some("https://example.org/pods".into()),
+            ..alert(1, Severity::Warning, "🟠 a pod is crash looping")
+        };
+        let until = Timestamp(NOW.0 + 86_400_000);
+        let view = View {
+            alerts: vec![foreign],
+            delivery: Vec::new(),
+            maintenance: vec![("odin".into(), until)],
+            numbers: None,
+            tiles: Vec::new(),
+            now: NOW,
+        };
+
+        let page = render(view, &Details::default(), &Listing::default(), None);
+        assert!(
+            page.contains("Runbook: https://example.org/pods<"),
+            "{page}"
+        );
+        assert!(!page.contains("href=\"http"), "{page}");
+        let day = gjallarhorn_daemon::time::formatted(until.0, "until %a");
+        assert!(page.contains(&day), "{page}");
+    }
+}

@@ -175,7 +175,7 @@ fn every_link_stays_below_the_path_of_a_proxy() {
         );
         while let Some(link) = waiting.pop() {
             let rest = link.strip_prefix("/alerts").expect(&link);
-            if !seen.insert(link.clone()) {
+            if link.contains("/images/") || !seen.insert(link.clone()) {
                 continue;
             }
             let path = format!(

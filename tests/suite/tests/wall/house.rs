@@ -142,8 +142,8 @@ impl House {
         }
         for host in (0..self.hosts).map(|number| self.host(number)) {
             for (mode, seconds) in [("user", 30), ("idle", 70)] {
-                let series =
-                    format!("host_cpu_seconds_total{{instance=\"{host}\",mode=\"{mode}\"}}");
+                let target = format!("job=\"gjallarhorn-exporter\",instance=\"{host}\"");
+                let series = format!("host_cpu_seconds_total{{{target},mode=\"{mode}\"}}");
                 writeln!(text, "{series} 0 {}\n{series} {seconds} {now}", now - 60)?;
             }
         }
@@ -223,6 +223,7 @@ impl House {
                 lost,
             );
             add("zfs_pool_redundancy_remaining", &pool, tolerated - lost);
+            add("zfs_pool_expected", &pool, 1);
             add("zfs_pool_redundancy_designed", &pool, tolerated);
             add("zfs_pool_usable_bytes", &pool, 24 << 40);
             add("zfs_pool_available_bytes", &pool, 9 << 40);
@@ -263,6 +264,7 @@ impl House {
     fn cluster(&self, add: Add) {
         let cluster = format!(",cluster=\"{}home\"", self.prefix);
         add("quorum_failures_tolerable", &cluster, 1);
+        add("quorum_voters", &cluster, 3);
         add("quorum_margin", &cluster, 1);
         for (number, role) in (1..).zip(["voter", "voter", "voter", "standby", "standby"]) {
             let member = format!("{cluster},node=\"{}\"", self.host(number));
@@ -282,6 +284,7 @@ impl House {
         let Self { prefix, .. } = self;
         for name in BACKUPS.split(' ').take(if self.is_large { 12 } else { 4 }) {
             let backup = format!(",target=\"{prefix}{name}\"");
+            add("backup_target_info", &backup, 1);
             add("backup_last_success_timestamp_seconds", &backup, now - 2400);
             add("backup_last_attempt_timestamp_seconds", &backup, now - 2400);
             add("backup_last_result", &format!("{backup},result=\"ok\""), 1);

@@ -121,6 +121,12 @@ fn frames(house: &House, on_small_screen: &str) -> Result<Vec<String>> {
         (6, "") => ".tile, progress, i, .why, .tile > .details, .extras",
         _ => ".tile, .why",
     };
+    // Healthy tiles make room for the reasons of faults.
+    let on_narrow_screen = match (hosts, alerts, prefix) {
+        (6, 0, _) | (6, _, "") => ".tile",
+        (_, ..=5, _) => ".tile:not(.ok), .why",
+        _ => ".tile:not(.ok)",
+    };
     let mut frames = Vec::new();
     for (tile, page) in pages {
         let page = page.replace('&', "&amp;").replace('"', "&quot;");
@@ -128,7 +134,7 @@ fn frames(house: &House, on_small_screen: &str) -> Result<Vec<String>> {
             (800, 480, on_small_screen),
             (1280, 720, on_small_screen),
             (720, 1280, on_small_screen),
-            (480, 800, ".tile"),
+            (480, 800, on_narrow_screen),
             (1920, 1080, on_large_screen),
             (390, 844, ""),
         ] {
