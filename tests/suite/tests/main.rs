@@ -64,6 +64,7 @@ mod tls;
 mod troubles;
 mod two_alertmanagers;
 mod two_routers;
+mod verdicts;
 mod wall;
 mod weekly_report;
 mod wiring;
