@@ -205,7 +205,7 @@ impl Migration<'_> {
         let (what, reason): (String, String) = fired.optional()?.unwrap_or_default();
 
         let sql = "SELECT name, MIN(starts_ms) FROM alert
-            WHERE seq = ?1 AND grp = ?2 AND name NOT IN ('Watchdog', 'InfoInhibitor')
+            WHERE seq = ?1 AND grp = ?2 AND name != 'Watchdog'
             AND (firing OR NOT EXISTS (SELECT 1 FROM alert WHERE seq = ?1 AND firing)) GROUP BY name";
         let mut statement = self.journal.prepare_cached(sql)?;
         let mut alerts = statement.query(keys)?;
