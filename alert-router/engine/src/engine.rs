@@ -563,6 +563,7 @@ impl Engine {
     /// If the bytes are not a checkpoint of this or an earlier release.
     pub fn restore(policy: Policy, checkpoint: &[u8]) -> Result<Self, RestoreError> {
         let mut state = State::from_bytes(checkpoint)?;
+        state.date_old_returns();
         state.rebuild_index(&policy);
         state.rebuild_inhibitions(&policy);
         Ok(Self {

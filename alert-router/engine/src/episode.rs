@@ -108,6 +108,15 @@ struct Times {
     ended_at: Option<Timestamp>,
 }
 
+impl Period {
+    /// Sets the start of an episode that an earlier release has begun.
+    pub(crate) fn date_if_undated(&mut self, start: Timestamp) {
+        if self.latest.key == 0 {
+            self.latest.started_at.get_or_insert(start);
+        }
+    }
+}
+
 impl Group {
     /// When its latest episode began. Every page shows this time.
     pub(crate) fn episode_start(&self) -> Timestamp {
@@ -192,7 +201,7 @@ impl Group {
 
     fn start_of_alerts(&self, at: Timestamp) -> Timestamp {
         if self.period.latest.key == 0 {
-            return self.episode_start().min(self.started_at());
+            return self.episode_start();
         }
 
         let starts = self.alerts_of_episode().map(|alert| {

@@ -7,6 +7,7 @@
 mod events;
 pub(crate) mod format_1;
 mod format_1_events;
+mod returns;
 
 pub use events::read_old_event;
 pub use format_1_events::Format1Event;

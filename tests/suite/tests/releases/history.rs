@@ -62,11 +62,11 @@ pub(super) fn play(incident: &mut Incident) -> Result<()> {
             .status
             == 200
     );
-    until("three failures", DEFAULT_TIMEOUT, || {
+    until("two failures of each message", DEFAULT_TIMEOUT, || {
         let labels = [r#"target="phone""#, r#"outcome="retry""#];
         let page = incident.router.page().ok()?;
         page.value("gjallarhorn_router_deliveries_total", &labels)
-            .filter(|failed| *failed >= 3.0)
+            .filter(|failed| *failed >= 4.0)
     })?;
     incident.discord.fail_all(None);
     incident.message("pool unheard")?;
@@ -150,7 +150,14 @@ fn ensure_shown(router: &mut Router) -> Result<()> {
     );
     ensure!(!page("/history?host=pi")?.contains("is down"));
 
-    let [voter, _, away, silenced, _] = played(router.state())?;
+    let [voter, _, away, silenced, back] = played(router.state())?;
+    let returned = jiff::Timestamp::from_millisecond(back.started_ms)?;
+    let returned = returned.strftime("%H:%M").to_string();
+    let own = page(&format!("/alert/{}/{}", back.group, back.number))?;
+    let head = own.split("</h1>").nth(1).context("no head")?;
+    let head = head.split("</p>").next().unwrap_or_default();
+    ensure!(head.contains(&returned), "not since {returned}: {head}");
+
     for (episode, start, end) in [
         (voter, "01:00", "firing"),
         (away, "03:00", "20 min"),
