@@ -32,7 +32,7 @@ use std::sync::Arc;
 use gjallarhorn_daemon::access::Access;
 use gjallarhorn_daemon::event_loop::EventSender;
 use gjallarhorn_daemon::shared::Shared;
-use gjallarhorn_service::http::{Answer, Head};
+use gjallarhorn_service::http::Answer;
 
 use frame::{frame, with_policy};
 use mute::hosts::Hosts;
@@ -58,12 +58,6 @@ impl Controls {
     pub(crate) async fn hosts(&self) -> Hosts {
         Hosts::known(&self.shared, self.prometheus.as_ref().as_ref()).await
     }
-}
-
-/// The refresh of a page that was opened on the display on the wall, which returns to the alerts by
-/// itself.
-fn back_to_wall(head: &Head) -> Option<&'static str> {
-    (head.query("from") == Some("wall")).then_some(runbooks::BACK)
 }
 
 /// The answer that carries a page.

@@ -24,7 +24,7 @@ pub(crate) use crate::facts::problems::ALERT_PATH as PATH;
 use crate::frame::frame;
 use crate::frame::notice::Notice;
 use crate::graph::{Graphs, charts};
-use crate::{Controls, answer_with_form, back_to_wall};
+use crate::{Controls, answer_with_form};
 use find::{Address, Found};
 use gjallarhorn_daemon::access::LOGIN_PATH;
 use gjallarhorn_daemon::access::key::ACTIONS_PATH;
@@ -161,7 +161,7 @@ impl AlertPages {
             404,
             "Not known",
             PATH,
-            back_to_wall(head),
+            None,
             &notice.to_string(),
         ))
     }
@@ -184,12 +184,10 @@ impl AlertPages {
             Controls { access, shared, .. },
         ) = (visit, &*self.controls);
         let path = format!("{PATH}/{}/{}", address.group, address.episode);
-        let from = back_to_wall(head).map_or("", |_| "?from=wall");
-        let seq = address
+        let query = address
             .seq
             .map(|seq| format!("seq={seq}&"))
             .unwrap_or_default();
-        let query = seq + back_to_wall(head).map_or("", |_| "from=wall&");
         let rights = match (is_signed, access.is_logged_in(head)) {
             (true, _) => Rights::Act(None),
             (false, true) => Rights::Act(Some(access.form_ticket())),
@@ -213,13 +211,12 @@ impl AlertPages {
             failure,
             graph,
             query,
-            from,
             now: shared.clock.now(),
         };
         let html = self.secrets.scrub(&frame(
             page.title(),
             PATH,
-            back_to_wall(head),
+            None,
             &page.to_string(),
         ));
         crate::with_policy(status, html, POLICY)

@@ -39,8 +39,6 @@ pub(super) struct Page<'a> {
     pub(super) graph: Option<String>,
     /// The part of the query that links to the other alerts of the episode keep.
     pub(super) query: String,
-    /// `?from=wall`, or empty.
-    pub(super) from: &'static str,
     pub(super) now: Timestamp,
 }
 

@@ -27,8 +27,6 @@ pub(super) use values::Values;
 
 const PATH: &str = "/runbooks";
 const FOLDER: &str = "rules/runbooks/";
-/// A display on the wall shows alerts again after five minutes.
-pub(crate) const BACK: &str = "300;url='/wall'";
 
 static RUNBOOKS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/runbooks");
 
