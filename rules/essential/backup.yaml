@@ -725,6 +725,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
+      subjects: '{{ range $at, $one := query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }}{{ if $at }} {{ end }}{{ .Labels.part }}{{ end }}'
       summary: |-
         {{ define "span" }}{{ query (printf `floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)` . . .) | first | value }} {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}

@@ -373,6 +373,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, locked dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetLocked
+      subjects: '{{ range $at, $one := query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) | sortByLabel "dataset" }}{{ if $at }} {{ end }}{{ .Labels.dataset }}{{ end }}'
       summary: |-
         {{ stripPort $labels.instance }}: {{ $first := printf "a dataset of %s" $labels.pool -}}
         {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
@@ -394,6 +395,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetUnmounted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, unmounted dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetUnmounted
+      subjects: '{{ range $at, $one := query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool) | sortByLabel "dataset" }}{{ if $at }} {{ end }}{{ .Labels.dataset }}{{ end }}'
       summary: |-
         {{ stripPort $labels.instance }}: {{ $first := printf "a dataset of %s" $labels.pool -}}
         {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool) -}}

@@ -422,6 +422,9 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: full disk alert cleared'
       runbook_url: /runbooks/HostDiskFull
+      subjects: |-
+        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $labels.alert_subject }}
       summary: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ reReplaceAll "^/?$" "the system disk" $labels.alert_subject }} is {{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
@@ -447,6 +450,9 @@ groups:
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, disk space alert cleared
       runbook_url: /runbooks/HostDiskFilling
+      subjects: |-
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $labels.alert_subject }}
       summary: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
@@ -472,6 +478,9 @@ groups:
         {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, too many files alert cleared
       runbook_url: /runbooks/HostInodesLow
+      subjects: |-
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $labels.alert_subject }}
       summary: |-
         {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} has too many files ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones

@@ -508,6 +508,9 @@ groups:
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
       runbook_url: /runbooks/DiskErrors
+      subjects: |-
+        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $labels.alert_subject }}
       summary: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }} has errors, it may be read-only now. Save its data, replace the disk

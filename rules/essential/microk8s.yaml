@@ -457,6 +457,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: unfinished upgrade alert cleared'
       runbook_url: /runbooks/UpgradeUnfinished
+      subjects: '{{ range $at, $one := query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}'
       summary: |-
         {{ $labels.cluster }}: upgrade is unfinished
         {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node" }}, {{ (first .).Labels.node }} still has 1.{{ (first .).Value }}
@@ -476,6 +477,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: version skew alert cleared'
       runbook_url: /runbooks/VersionSkewUnsupported
+      subjects: '{{ range $at, $one := query (printf `group by (node) (quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}'
       summary: |-
         {{ $labels.cluster }}: Kubernetes does not support {{ with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" -}}
         1.{{ (first .).Value }} on {{ (first .).Labels.node }} beside the other nodes{{ else }}these versions together{{ end }}. Upgrade the oldest

@@ -295,6 +295,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: swap alert cleared'
       runbook_url: /runbooks/NodeSwapOn
+      subjects: '{{ range $at, $one := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" }}{{ if $at }} {{ end }}{{ .Labels.device }}{{ end }}'
       summary: |-
         {{ $known := query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
         {{ $on := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" -}}
@@ -376,6 +377,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared'
       runbook_url: /runbooks/NodeMachineIdDuplicate
+      subjects: '{{ range $at, $one := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" }}{{ if $at }} {{ end }}{{ stripPort .Labels.instance }}{{ end }}'
       summary: |-
         {{ $twins := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" -}}
         {{ range $i, $twin := $twins }}{{ if $i }}+{{ end }}{{ stripPort $twin.Labels.instance }}{{ end }}: {{ $value }} hosts have the same machine-id. Give each its own

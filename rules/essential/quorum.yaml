@@ -633,6 +633,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: etcd {{ $labels.alarm }} alert cleared'
       runbook_url: /runbooks/EtcdAlarm
+      subjects: '{{ if ne $labels.alarm "NOSPACE" }}{{ range $at, $one := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}{{ end }}'
       summary: |-
         {{ $nodes := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
         {{ $labels.cluster }}: etcd accepts no writes, {{ if eq $labels.alarm "NOSPACE" }}its database is full. Compact and defragment it
@@ -765,6 +766,7 @@ groups:
       action: |-
         On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.
         {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address }}.{{ end }}{{ end }}
+      address: '{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ end }}{{ end }}'
       condition: max by (node) (quorum_peer_up) == 0
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -237,6 +237,12 @@ groups:
       condition: zfs_vdev_slowdown_ratio >= 3
       description: This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskLagging",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      guid: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ .Labels.guid }}{{ end }}
+      new_device: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }}, latency alert cleared'
       runbook_url: /runbooks/ZfsDiskLagging
       summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }} is {{ printf "%.0f" $value }} times slower than its neighbours'

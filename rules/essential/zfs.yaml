@@ -755,6 +755,18 @@ groups:
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}{{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }} ({{ with $disk.Labels.model }}{{ . }}, {{ end }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B){{ end }}{{ end }}.{{ end }}{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      guid: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ .Labels.guid }}{{ end }}{{ end }}
+      new_device: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared'
       runbook_url: /runbooks/ZfsRedundancyExhausted
       subjects: |-
@@ -811,6 +823,18 @@ groups:
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}{{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }} ({{ with $disk.Labels.model }}{{ . }}, {{ end }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B){{ end }}{{ end }}.{{ end }}{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      guid: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ .Labels.guid }}{{ end }}{{ end }}
+      new_device: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared'
       runbook_url: /runbooks/ZfsPoolDegraded
       subjects: |-
@@ -904,6 +928,16 @@ groups:
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} has had read, write or checksum errors {{ if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev) }}that `zpool status` no longer shows{{ else }}since the pool was imported or last cleared{{ end }}. ZFS repaired what it could from the other disks.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      guid: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)) }}{{ range $info }}{{ .Labels.guid }}{{ end }}{{ end }}
+      new_device: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)) }}{{ range $info }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}{{ end }}
       over: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -955,6 +989,16 @@ groups:
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      guid: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ .Labels.guid }}{{ end }}
+      new_device: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}
       over: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -993,6 +1037,16 @@ groups:
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}.{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      guid: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ .Labels.guid }}{{ end }}
+      new_device: |-
+        {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}
       over: |-
         {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}

@@ -112,6 +112,7 @@ groups:
         {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }} Older ones are not affected.{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
+      subjects: '{{ range $at, $one := query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }}{{ if $at }} {{ end }}{{ .Labels.part }}{{ end }}'
       summary: |-
         {{ define "span" }}{{ query (printf `floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)` . . .) | first | value }} {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}

@@ -59,6 +59,7 @@ groups:
       description: Encrypted data on {{ $labels.pool }} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, locked dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetLocked
+      subjects: '{{ range $at, $one := query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) | sortByLabel "dataset" }}{{ if $at }} {{ end }}{{ .Labels.dataset }}{{ end }}'
       summary: |-
         {{ stripPort $labels.instance }}: {{ $first := printf "a dataset of %s" $labels.pool -}}
         {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
@@ -79,6 +80,7 @@ groups:
       description: Data on {{ $labels.pool }} was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, unmounted dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetUnmounted
+      subjects: '{{ range $at, $one := query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool) | sortByLabel "dataset" }}{{ if $at }} {{ end }}{{ .Labels.dataset }}{{ end }}'
       summary: |-
         {{ stripPort $labels.instance }}: {{ $first := printf "a dataset of %s" $labels.pool -}}
         {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool) -}}

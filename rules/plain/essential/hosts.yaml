@@ -27,6 +27,9 @@ groups:
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
       over: '{{ stripPort $labels.instance }}: full disk alert cleared'
       runbook_url: /runbooks/HostDiskFull
+      subjects: |-
+        {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
+        {{ $labels.mountpoint }}
       summary: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ reReplaceAll "^/?$" "the system disk" $labels.mountpoint }} is {{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
@@ -66,6 +69,9 @@ groups:
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.mountpoint $labels.device | reReplaceAll "^/$" "the system disk" }}, disk space alert cleared
       runbook_url: /runbooks/HostDiskFilling
+      subjects: |-
+        {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
+        {{ $labels.mountpoint }}
       summary: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.mountpoint $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
@@ -92,6 +98,9 @@ groups:
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.mountpoint $labels.device | reReplaceAll "^/$" "the system disk" }}, too many files alert cleared
       runbook_url: /runbooks/HostInodesLow
+      subjects: |-
+        {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
+        {{ $labels.mountpoint }}
       summary: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.mountpoint $labels.device | reReplaceAll "^/$" "the system disk" }} has too many files ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones

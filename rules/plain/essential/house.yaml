@@ -17,6 +17,9 @@ groups:
         {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.mountpoint (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
       runbook_url: /runbooks/DiskErrors
+      subjects: |-
+        {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
+        {{ $labels.mountpoint }}
       summary: |-
         {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.mountpoint (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }} has errors, it may be read-only now. Save its data, replace the disk

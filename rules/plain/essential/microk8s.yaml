@@ -104,6 +104,7 @@ groups:
       description: The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that is asked.
       over: '{{ $labels.cluster }}: unfinished upgrade alert cleared'
       runbook_url: /runbooks/UpgradeUnfinished
+      subjects: '{{ range $at, $one := query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}'
       summary: |-
         {{ $labels.cluster }}: upgrade is unfinished
         {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node" }}, {{ (first .).Labels.node }} still has 1.{{ (first .).Value }}
@@ -120,6 +121,7 @@ groups:
       description: API servers may differ by one minor version. A worker may be up to three older than they are, and never newer.
       over: '{{ $labels.cluster }}: version skew alert cleared'
       runbook_url: /runbooks/VersionSkewUnsupported
+      subjects: '{{ range $at, $one := query (printf `group by (node) (quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}'
       summary: |-
         {{ $labels.cluster }}: Kubernetes does not support {{ with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" -}}
         1.{{ (first .).Value }} on {{ (first .).Labels.node }} beside the other nodes{{ else }}these versions together{{ end }}. Upgrade the oldest

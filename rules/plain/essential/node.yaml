@@ -14,6 +14,7 @@ groups:
       description: 'Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does not refuse to run with swap.'
       over: '{{ stripPort $labels.instance }}: swap alert cleared'
       runbook_url: /runbooks/NodeSwapOn
+      subjects: '{{ range $at, $one := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" }}{{ if $at }} {{ end }}{{ .Labels.device }}{{ end }}'
       summary: |-
         {{ $known := query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
         {{ $on := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" -}}
@@ -85,6 +86,7 @@ groups:
       description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
       over: 'machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared'
       runbook_url: /runbooks/NodeMachineIdDuplicate
+      subjects: '{{ range $at, $one := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" }}{{ if $at }} {{ end }}{{ stripPort .Labels.instance }}{{ end }}'
       summary: |-
         {{ $twins := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" -}}
         {{ range $i, $twin := $twins }}{{ if $i }}+{{ end }}{{ stripPort $twin.Labels.instance }}{{ end }}: {{ $value }} hosts have the same machine-id. Give each its own

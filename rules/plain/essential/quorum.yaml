@@ -112,6 +112,7 @@ groups:
       description: etcd has raised the alarm {{ $labels.alarm }}. Running pods keep running, but nothing can be started, moved or changed.
       over: '{{ $labels.cluster }}: etcd {{ $labels.alarm }} alert cleared'
       runbook_url: /runbooks/EtcdAlarm
+      subjects: '{{ if ne $labels.alarm "NOSPACE" }}{{ range $at, $one := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}{{ end }}'
       summary: |-
         {{ $nodes := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
         {{ $labels.cluster }}: etcd accepts no writes, {{ if eq $labels.alarm "NOSPACE" }}its database is full. Compact and defragment it
@@ -248,6 +249,7 @@ groups:
       action: |-
         On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.
         {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address }}.{{ end }}{{ end }}
+      address: '{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ end }}{{ end }}'
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
       over: '{{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared'
       runbook_url: /runbooks/GhostMember

@@ -30,6 +30,8 @@ groups:
       description: |-
         Disks that report this often stop within days or weeks.{{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }} ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }} Its report: `sudo smartctl -iHA {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}`.
+      guid: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ .Labels.guid }}{{ end }}'
+      new_device: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}'
       over: |-
         {{ stripPort $labels.instance }}: disk ({{ $its := printf "instance=%q,serial=%q" $labels.instance $labels.serial }}{{ $name := $labels.name -}}
         {{ range query (printf `topk(1, zfs_disk_info{%s} or zfs_disk_info{slot=~".*-usb.*"} and on (instance, device) smart_disk_info{%s} or on () last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its) -}}
@@ -94,6 +96,8 @@ groups:
         {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}
         {{- if $place }},{{ else }}. In all:{{ end }} {{ printf "%.0f" $count.Value }} {{ $count.Labels.kind }}{{ end }}.{{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }} ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }}
+      guid: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ .Labels.guid }}{{ end }}'
+      new_device: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}'
       over: |-
         {{ stripPort $labels.instance }}: disk ({{ $its := printf "instance=%q,serial=%q" $labels.instance $labels.serial }}{{ $name := $labels.name -}}
         {{ range query (printf `topk(1, zfs_disk_info{%s} or zfs_disk_info{slot=~".*-usb.*"} and on (instance, device) smart_disk_info{%s} or on () last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its) -}}
@@ -191,6 +195,8 @@ groups:
       description: |-
         This SSD has used {{ $value }} % of the writes that it is made for. It may work for longer, or become read-only.{{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }} ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }}
+      guid: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ .Labels.guid }}{{ end }}'
+      new_device: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}'
       over: |-
         {{ stripPort $labels.instance }}: disk ({{ $its := printf "instance=%q,serial=%q" $labels.instance $labels.serial }}{{ $name := $labels.name -}}
         {{ range query (printf `topk(1, zfs_disk_info{%s} or zfs_disk_info{slot=~".*-usb.*"} and on (instance, device) smart_disk_info{%s} or on () last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its) -}}

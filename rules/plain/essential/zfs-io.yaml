@@ -20,6 +20,8 @@ groups:
         : {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
         {{ (first .).Labels.steps }}{{ else }}`sudo {{ .Labels.replace }}`{{ end }}{{ end }}.
       description: This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
+      guid: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ .Labels.guid }}{{ end }}'
+      new_device: '{{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}'
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }}, latency alert cleared'
       runbook_url: /runbooks/ZfsDiskLagging
       summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }} is {{ printf "%.0f" $value }} times slower than its neighbours'

@@ -132,6 +132,18 @@ groups:
         {{- if $new }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}{{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }} ({{ with $disk.Labels.model }}{{ . }}, {{ end }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B){{ end }}{{ end }}.{{ end }}{{ end }}
+      guid: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ .Labels.guid }}{{ end }}{{ end }}
+      new_device: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared'
       runbook_url: /runbooks/ZfsRedundancyExhausted
       subjects: |-
@@ -191,6 +203,18 @@ groups:
         {{- if $new }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}{{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }} ({{ with $disk.Labels.model }}{{ . }}, {{ end }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B){{ end }}{{ end }}.{{ end }}{{ end }}
+      guid: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ .Labels.guid }}{{ end }}{{ end }}
+      new_device: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ if match "replace|spared|online|import" $step }}{{ range $first }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}{{ end }}
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared'
       runbook_url: /runbooks/ZfsPoolDegraded
       subjects: |-
@@ -288,6 +312,14 @@ groups:
         {{ range $info }}The disk ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} has had read, write or checksum errors {{ if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev) }}that `zpool status` no longer shows{{ else }}since the pool was imported or last cleared{{ end }}. ZFS repaired what it could from the other disks.
+      guid: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ if not (query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p)) }}{{ range $info }}{{ .Labels.guid }}{{ end }}{{ end }}
+      new_device: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ if not (query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p)) }}{{ range $info }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}{{ end }}
       over: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
@@ -336,6 +368,14 @@ groups:
         {{ range $info }}The disk ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+      guid: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ .Labels.guid }}{{ end }}
+      new_device: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}
       over: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
@@ -372,6 +412,14 @@ groups:
         {{- range $info }} Disk: {{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}.{{ end }}
+      guid: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ .Labels.guid }}{{ end }}
+      new_device: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}
       over: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}

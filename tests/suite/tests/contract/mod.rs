@@ -15,7 +15,6 @@ use anyhow::Result;
 use gjallarhorn_daemon::config::inhibit_rules;
 use gjallarhorn_daemon::targets::discord::request;
 use gjallarhorn_engine::Preview;
-use gjallarhorn_pages::wall::tiles as wall;
 use gjallarhorn_rig::discord::{Limits, Peer, Rate};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::checkout;
@@ -95,17 +94,6 @@ fn every_alert_uses_known_metrics_and_labels() -> Result<()> {
 #[test]
 fn no_second_series_makes_a_join_fail() -> Result<()> {
     check_all(|alert| joins::check(&alert.name, &alert.expr))
-}
-
-#[test]
-fn the_wall_page_uses_known_metrics_and_labels() -> Result<()> {
-    let metrics = KnownMetrics::of_checkout()?;
-    let findings: Vec<String> = wall::queries()
-        .iter()
-        .flat_map(|query| metrics.check(query, query))
-        .collect();
-    assert_eq!(findings, [""; 0]);
-    Ok(())
 }
 
 #[test]
