@@ -691,7 +691,7 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
+        {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0 or last_over_time(backup_target_info{instance=%[1]q,target=%[2]q,kind=~"files|s3"}[1h]) unless on (instance, target) last_over_time(backup_last_files{instance=%[1]q,target=%[2]q}[1h])` $labels.instance $labels.target $labels.item) -}}
         {{ if $files }}Read the log of the job that writes the files on {{ stripPort $labels.instance }}, such as the dump of a database.
         {{- else }}Look whether the folder that is backed up to or from {{ stripPort $labels.instance }} is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older backups until then.
       condition: backup_last_files == 0 or backup_last_size_bytes == 0
@@ -700,7 +700,7 @@ groups:
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}empty backup alert cleared'
       runbook_url: /runbooks/BackupEmpty
       summary: |-
-        {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
+        {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0 or last_over_time(backup_target_info{instance=%[1]q,target=%[2]q,kind=~"files|s3"}[1h]) unless on (instance, target) last_over_time(backup_last_files{instance=%[1]q,target=%[2]q}[1h])` $labels.instance $labels.target $labels.item) -}}
         {{ $usual := query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
         {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "(.{28}).{3,}" "$1…" . }}{{ end }} is EMPTY (
         {{- if and $usual (not $files) -}}

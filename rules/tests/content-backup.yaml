@@ -101,7 +101,7 @@ tests:
       - {series: 'backup_last_size_bytes{job="gjallarhorn-exporter",instance="odin",target="pg-dump"}', values: 0x8}
       - {series: 'backup_usual_size_bytes{job="gjallarhorn-exporter",instance="odin",target="pg-dump"}', values: 589000x8}
       - {series: 'backup_last_result{job="gjallarhorn-exporter",instance="odin",target="pg-dump",result="ok"}', values: 1x8}
-    alert_rule_test:
+    alert_rule_test: &failed_dump
       - alertname: BackupEmpty
         eval_time: 15m
         exp_alerts:
@@ -118,6 +118,15 @@ tests:
                 the last good one.
               condition: 'backup_last_files == 0 or backup_last_size_bytes == 0'
               runbook_url: /runbooks/BackupEmpty
+
+  - name: an empty dump in a folder, which has no number of files
+    interval: 15m
+    input_series:
+      - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="odin",target="pg-dump",kind="files"}', values: 1x8}
+      - {series: 'backup_last_size_bytes{job="gjallarhorn-exporter",instance="odin",target="pg-dump"}', values: 0x8}
+      - {series: 'backup_usual_size_bytes{job="gjallarhorn-exporter",instance="odin",target="pg-dump"}', values: 589000x8}
+      - {series: 'backup_last_result{job="gjallarhorn-exporter",instance="odin",target="pg-dump",result="ok"}', values: 1x8}
+    alert_rule_test: *failed_dump
 
   - name: a backup with almost nothing in it explains why it is overdue; usual-since ends both
     interval: 15m

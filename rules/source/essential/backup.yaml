@@ -87,9 +87,11 @@ groups:
         query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part"
       name_failed_parts: >-
         {{ with ${failed_parts} }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
-      # `$files`: the newest backup has some.
+      # `$files`: the newest backup has some, or is one. The files of a dump are not counted.
       files: >-
-        {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
+        {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0
+        or last_over_time(backup_target_info{instance=%[1]q,target=%[2]q,kind=~"files|s3"}[1h])
+        unless on (instance, target) last_over_time(backup_last_files{instance=%[1]q,target=%[2]q}[1h])` $labels.instance $labels.target $labels.item) -}}
     recorded: [left_out, read, unscheduled, told_as_missing]
     rules:
       - alert: BackupOverdue
