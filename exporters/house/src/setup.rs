@@ -1,5 +1,5 @@
-//! The role's part of `setup`: proposes to watch the UPS and the internet connection from this
-//! host.
+//! The role's part of `setup`: watches the UPS of this host, and proposes to watch the internet
+//! connection from it.
 
 use gjallarhorn_service::setup::{ConfigFile, Edit, Setup, SetupError, indented};
 use gjallarhorn_setup::yaml;
@@ -7,35 +7,37 @@ use gjallarhorn_setup::yaml;
 use crate::config::Config;
 use crate::discover;
 
-/// Asks whether to watch what this host finds, and returns the new configuration file; `None` if it
-/// stays as it is. If it may not ask, the proposal is only printed: one host of the house is
-/// enough.
+/// Returns the new configuration file; `None` if it stays as it is.
 pub(crate) fn configure(
     file: &ConfigFile<'_, Config>,
     setup: &mut Setup<'_>,
 ) -> Result<Option<Edit>, SetupError> {
-    let (section, place) = (
-        discover::section(file.section, setup.root),
-        file.path.display(),
-    );
     // Whoever wrote the section has chosen already.
-    if section.is_empty() || yaml::section(file.text, "house").is_some() {
+    if yaml::section(file.text, "house").is_some() {
         return Ok(None);
     }
-    let Some(text) = yaml::with_marked_keys(file.text, &[], &section).filter(|_| setup.may_ask)
-    else {
+
+    // Only this host knows its UPS, so that needs no question. For the network, one host is enough.
+    let mut lines = discover::ups_lines(file.section);
+    let network = discover::network_lines(file.section, setup.root);
+    if !network.is_empty() {
         setup.print(&format!(
-            "\nOne host of the house can also have this in {place}:\n\n{}",
-            indented(&section)
+            "\nOne host of the house should also watch this:\n\n{}",
+            indented(&discover::section(&network))
         ))?;
+        if setup.may_ask && setup.confirm("\nIs it this one?", false)? {
+            lines.push_str(&network);
+        }
+    }
+    if lines.is_empty() {
+        return Ok(None);
+    }
+
+    let (section, place) = (discover::section(&lines), file.path.display());
+    let Some(text) = yaml::with_marked_keys(file.text, &[], &section) else {
+        setup.print(&format!("\nAdd this to {place}:\n\n{}", indented(&section)))?;
         return Ok(None);
     };
-    setup.print(&format!(
-        "\nOne host of the house should also watch this:\n\n{}",
-        indented(&section)
-    ))?;
-    let about = format!("{place} will also have these lines.\n");
-    Ok(setup
-        .confirm("\nIs it this one?", false)?
-        .then_some(Edit { text, about }))
+    let about = format!("{place} will also have:\n\n{}", indented(&section));
+    Ok(Some(Edit { text, about }))
 }

@@ -30,7 +30,15 @@ impl Ups {
     /// # Errors
     /// When a program cannot be started.
     pub fn start() -> Result<Ups> {
-        let (nut, folder, port) = (Package::unpack("nut-server")?, temporary()?, free_port()?);
+        Ups::start_on(free_port()?)
+    }
+
+    /// Like [`Ups::start`], with this port.
+    ///
+    /// # Errors
+    /// When a program cannot be started.
+    pub fn start_on(port: u16) -> Result<Ups> {
+        let (nut, folder) = (Package::unpack("nut-server")?, temporary()?);
         set(folder.path(), "OL", 90)?;
         std::fs::write(folder.path().join("ups.conf"), DRIVER)?;
         std::fs::write(

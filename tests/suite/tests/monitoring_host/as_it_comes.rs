@@ -1,5 +1,5 @@
 //! A house with many faults is installed by the README. Its owner has foreseen none of them, and
-//! names only the UPS and the website.
+//! names only the website.
 //!
 //! Containers have no sensors, so two exporters read recorded ones below `/srv/machine`.
 
@@ -106,7 +106,7 @@ fn each_fault_rings_once() -> Result<()> {
     home.first().shell(MORNING)?;
     odin.shell(&format!("{MACHINE}{SERVER}{BMC}"))?;
     pi.shell(&format!("{MACHINE}{PI}"))?;
-    let ups = odin.beside(Ups::start)?;
+    let ups = odin.beside(|| Ups::start_on(3493))?;
     ups.set_status("OL BYPASS")?;
     let website = odin.beside(|| Ok(TcpListener::bind("127.0.0.1:80")?))?;
     std::thread::spawn(move || {
@@ -117,11 +117,10 @@ fn each_fault_rings_once() -> Result<()> {
     });
 
     home.hosts[1..].iter().try_for_each(install)?;
-    odin.shell(&format!(
-        "echo \"house: {{ups: ['{}'], websites: ['http://cloud.lan']}}\" >>/etc/gjallarhorn/exporter.yaml
+    odin.shell(
+        "sed -i '/^house:/a\\  websites: [http://cloud.lan]' /etc/gjallarhorn/exporter.yaml
         systemctl restart gjallarhorn-exporter",
-        ups.address()
-    ))?;
+    )?;
     follow_the_readme(&home.hosts[..1], &home.discord.url())?;
     no_other_host_is_probed(&home)?;
 
