@@ -659,7 +659,7 @@ groups:
       condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3
       description: |-
         {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
-        {{- else }}systemd has given up on this unit. It does not start again by itself.{{ end }}
+        {{- else }}It does not run until you or its timer start it again.{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed

@@ -272,6 +272,6 @@ tests:
                 over: "odin: nfs-server.service, failed unit alert cleared"
                 action: >-
                   Read why: `sudo journalctl -u 'nfs-server.service' -n 50`. Then start it: `sudo systemctl start 'nfs-server.service'`.
-                description: "systemd has given up on this unit. It does not start again by itself."
+                description: "It does not run until you or its timer start it again."
                 condition: 'host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3'
                 runbook_url: "/runbooks/HostUnitFailed"

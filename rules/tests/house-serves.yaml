@@ -24,7 +24,7 @@ tests:
               evidence: "fault 2520 2520 WebsiteDown/warning/wiki\ninterval 60"
               summary: "wiki: website answers with the error 502. Check its pod and the ingress"
               over: "wiki: website alert cleared"
-              action: "See how it fails: `curl -vkL 'https://wiki'`. An error 502 or 503 comes from the ingress: its pod does not run."
+              action: "See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress: its pod does not run."
               description: It does not answer, or answers with an error.
               condition: 'house_probe_success{layer="web"} == 0'
               runbook_url: /runbooks/WebsiteDown

@@ -218,10 +218,10 @@ tests:
             exp_annotations:
               evidence: "fault 4500 4500 WebsiteDown/warning/cloud.example.org\ninterval 30"
               <<: &website
-                summary: "cloud.example.org: website does not work, internet and DNS do. Check its pod and the ingress"
+                summary: "cloud.example.org: website does not work. Check its pod and the ingress"
                 over: "cloud.example.org: website alert cleared"
                 action: >-
-                  See how it fails: `curl -vkL 'https://cloud.example.org'`. An error 502 or 503 comes from the ingress: its pod does not
+                  See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress: its pod does not
                   run.
                 description: It does not answer, or answers with an error.
                 condition: 'house_probe_success{layer="web"} == 0'

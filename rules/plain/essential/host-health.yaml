@@ -199,7 +199,7 @@ groups:
       action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl start ''{{ $labels.name }}''`.'
       description: |-
         {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
-        {{- else }}systemd has given up on this unit. It does not start again by itself.{{ end }}
+        {{- else }}It does not run until you or its timer start it again.{{ end }}
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
       summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name }}'

@@ -187,13 +187,13 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See how it fails: `curl -vkL ''https://{{ $labels.target }}''`. An error 502 or 503 comes from the ingress: its pod does not run.'
+      action: 'See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress: its pod does not run.'
       description: It does not answer, or answers with an error.
       over: '{{ $labels.target }}: website alert cleared'
       runbook_url: /runbooks/WebsiteDown
       summary: |-
         {{ $labels.target }}: website {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
-        {{- else }}does not work, internet and DNS do{{ end }}. Check its pod and the ingress
+        {{- else }}does not work{{ end }}. Check its pod and the ingress
 
   # PortDown, from rules/source/essential/house.yaml
   - alert: PortDown

@@ -345,7 +345,7 @@ groups:
             Read why: `sudo journalctl -u '{{ $labels.name }}' -n 50`. Then start it: `sudo systemctl start '{{ $labels.name }}'`.
           description: >-
             {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
-            {{- else }}systemd has given up on this unit. It does not start again by itself.{{ end }}
+            {{- else }}It does not run until you or its timer start it again.{{ end }}
           runbook_url: /runbooks/HostUnitFailed
 
       - alert: HostLinkSlow

@@ -335,11 +335,12 @@ groups:
           summary: >-
             {{ $labels.target }}: website
             {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
-            {{- else }}does not work, internet and DNS do{{ end }}. Check its pod and the ingress
+            {{- else }}does not work{{ end }}. Check its pod and the ingress
           over: >-
             {{ $labels.target }}: website alert cleared
           action: >-
-            See how it fails: `curl -vkL 'https://{{ $labels.target }}'`. An error 502 or 503 comes from the ingress: its pod does not run.
+            See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress:
+            its pod does not run.
           description: >-
             It does not answer, or answers with an error.
           runbook_url: /runbooks/WebsiteDown

@@ -2506,8 +2506,7 @@ spec:
           condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h])
             >= 3
           description: '{{if eq $value 2.0}}It ends soon after each start, and systemd starts
-            it again.{{else}}systemd has given up on this unit. It does not start again
-            by itself.{{end}}'
+            it again.{{else}}It does not run until you or its timer start it again.{{end}}'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -2885,8 +2884,8 @@ spec:
           severity: warning
       - alert: WebsiteDown
         annotations:
-          action: 'See how it fails: `curl -vkL ''https://{{$labels.target}}''`. An error
-            502 or 503 comes from the ingress: its pod does not run.'
+          action: 'See how it fails, on the host that watches it: `curl localhost:19134/explain/house`.
+            An error 502 or 503 comes from the ingress: its pod does not run.'
           condition: house_probe_success{layer="web"} == 0
           description: It does not answer, or answers with an error.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})`
@@ -2896,7 +2895,7 @@ spec:
           runbook_url: /runbooks/WebsiteDown
           summary: '{{$labels.target}}: website {{with query (printf `max(house_website_status{target=%q})>=400`
             $labels.target)}}answers with the error {{(first .).Value}}{{else}}does not
-            work, internet and DNS do{{end}}. Check its pod and the ingress'
+            work{{end}}. Check its pod and the ingress'
         expr: |
           gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -4484,7 +4483,7 @@ spec:
       - alert: BackupEmpty
         annotations:
           action: |-
-            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{if
+            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0 or last_over_time(backup_target_info{instance=%[1]q,target=%[2]q,kind=~"files|s3"}[1h])unless on(instance,target)last_over_time(backup_last_files{instance=%[1]q,target=%[2]q}[1h])` $labels.instance $labels.target $labels.item)}}{{if
             $files}}Read the log of the job that writes the files on {{stripPort $labels.instance}}, such as the dump of a database.{{else}}Look whether the folder that is backed up to or from {{stripPort $labels.instance}} is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
           condition: backup_last_files == 0 or backup_last_size_bytes == 0
           description: The backup tool reported success, but the newest backup has nothing
@@ -4496,7 +4495,7 @@ spec:
             "$1…" .}}, {{end}}empty backup alert cleared'
           runbook_url: /runbooks/BackupEmpty
           summary: |-
-            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with
+            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0 or last_over_time(backup_target_info{instance=%[1]q,target=%[2]q,kind=~"files|s3"}[1h])unless on(instance,target)last_over_time(backup_last_files{instance=%[1]q,target=%[2]q}[1h])` $labels.instance $labels.target $labels.item)}}{{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with
             $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value|humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupEmpty"}
         labels:
