@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use gjallarhorn_engine::{Labels, Matcher, Scrape, Severity};
 use gjallarhorn_suite::phone::Phone;
 use gjallarhorn_suite::tree;
@@ -11,6 +11,15 @@ use serde_json::Value;
 
 use super::folder;
 use crate::home_cluster::{items, labels, text};
+
+/// A unit for each rule that asks for the name of one.
+const UNITS: [&str; 5] = [
+    "mnt-usb.mount",
+    "zfs-import-cache.service",
+    "nut-server.service",
+    "snap.microk8s.daemon-kubelite.service",
+    "prometheus-node-exporter.service",
+];
 
 #[derive(Clone)]
 pub(super) struct Alert {
@@ -139,6 +148,11 @@ pub(super) fn matching(alerts: &[Alert], rule: &Value, side: &str) -> Result<Vec
         if matcher.starts_with("alertname") || matcher.starts_with("severity") {
             let matcher = Matcher::parse(matcher)?;
             alerts.retain(|alert| matcher.matches(&alert.labels));
+        } else if matcher.starts_with("name=~") {
+            let matcher = Matcher::parse(matcher)?;
+            let mut units = UNITS.iter().map(|unit| labels(&format!("name={unit}")));
+            let unit = units.find(|unit| matcher.matches(unit));
+            asked.extend(unit.context("no unit of the test matches")?);
         } else if let Some((name, value)) = matcher.split_once("=\"")
             && !name.ends_with('!')
         {
