@@ -18,14 +18,14 @@ use serde_json::{Value, json};
 const CRONTAB: &str = "/var/spool/cron/crontabs/root";
 const HOUR: u64 = 3600;
 
-/// There is no database, so its two clients are scripts. Like the real ones, they write nothing to
+/// There is no database, so the clients are scripts. Like the real ones, they write nothing to
 /// their standard output if they cannot connect.
 const JOBS: &str = r#"
 useradd --system gjallarhorn-exporter; useradd -m anna
 mkdir -p /srv/{photos,music,www,documents,mail,db,dumps} /mnt/{nas,mail} /etc/cron.d /var/spool/cron/crontabs
 for data in photos music www documents mail; do head -c 100000 /dev/urandom >/srv/$data/file; done
-sqlite3 /srv/db/vault.db 'create table a (b)'; chown anna /mnt/mail
-for client in pg_dump mysqldump; do
+chown anna /mnt/mail
+for client in pg_dump mysqldump sqlite3; do
   printf '#!/bin/sh\n[ ! -e /run/$(basename $0).down ] || { echo connection refused >&2; exit 1; }\nseq 9999\n' >/usr/bin/$client
   chmod +x /usr/bin/$client
 done
@@ -56,12 +56,12 @@ const EIGHT: [(&str, &str, &str, &str); 8] = [
         "music",
         "2",
         "rm -r /mnt/nas/music; touch /mnt/nas/music",
-        "(exit code ",
+        "(exit code 3)",
     ),
-    ("shop", "3", "touch /run/pg_dump.down", "EMPTY"),
-    ("wiki", "4", "touch /run/mysqldump.down", "EMPTY"),
-    ("www", "5", "rm -r /srv/www", ""),
-    ("vault", "6", "rm -r /srv/db", "(exit code 1)"),
+    ("shop", "3", "touch /run/pg_dump.down", "Did a dump fail?"),
+    ("wiki", "4", "touch /run/mysqldump.down", "Did a dump fail?"),
+    ("www", "5", "rm -r /srv/www", "EMPTY"),
+    ("vault", "6", "touch /run/sqlite3.down", "(exit code 1)"),
     (
         "documents",
         "nightly.service",
@@ -95,7 +95,6 @@ fn install(host: &Debian) -> Result<()> {
         .run(TIMEOUT)?;
     host.put(&cache().join("restic-trixie/restic"), "/usr/bin")?;
     lend(host, "rsync")?;
-    lend(host, "sqlite3")?;
 
     host.put(&program("gjallarhorn-exporter")?, "/usr/bin")?;
     let unit = checkout().join("deploy/systemd/gjallarhorn-exporter.service");
@@ -133,6 +132,8 @@ fn follow(host: &Debian, said: &str) -> Result<usize> {
     let lines = changes.lines().map(str::trim);
     let lines = Vec::from_iter(lines.filter(|line| line.contains("run --target")));
     for line in &lines {
+        // What may be a password is left to the owner.
+        let line = line.replace('…', ".dump | gzip >>/mnt/nas/vault.gz");
         let edit = match line.get(..4).filter(|time| time.starts_with("0 ")) {
             Some(time) => {
                 format!("sed -i '/^{time}/d' {CRONTAB}; cat >>{CRONTAB} <<'END'\n{line}\nEND")
@@ -190,7 +191,7 @@ fn alerts(host: &Debian, hours: u64) -> Result<BTreeMap<u64, Firing>> {
     promtool::alerts(&promtool::differences(&test.to_string())?)
 }
 
-/// The first message about a target.
+/// The first message about a target, without its links: they always have the host.
 fn message(alerts: BTreeMap<u64, Firing>, target: &str) -> Result<String> {
     let mut all = alerts.into_values().flatten();
     let first = all.find(|(labels, _)| labels.get("target").is_some_and(|name| name == target));
@@ -201,11 +202,12 @@ fn message(alerts: BTreeMap<u64, Firing>, target: &str) -> Result<String> {
         phone.evaluated(second, &firing)?;
     }
     let rung = phone.wait_until(HOUR)?.iter().find(|one| one.rings);
-    Ok(rung.context("no message rings")?.text.clone())
+    let text = &rung.context("no message rings")?.text;
+    Ok(text.split_once("links:").context("no links")?.0.to_owned())
 }
 
 #[test]
-#[ignore = "needs root, rsync, sqlite3 and promtool"]
+#[ignore = "needs root, restic, rsync and promtool"]
 fn each_is_watched_after_setup_and_its_failure_names_host_and_job() -> Result<()> {
     let switch = debian::switch()?;
     let host = Debian::boot("trixie", "odin", 2, &switch)?;
@@ -246,7 +248,7 @@ fn each_is_watched_after_setup_and_its_failure_names_host_and_job() -> Result<()
     for (target, job, fault, words) in EIGHT {
         host.shell(fault)?;
         start(&host, job)?;
-        let hours = if words.contains("exit code") { 2 } else { 40 };
+        let hours = if words == "no good backup" { 40 } else { 2 };
         let text = message(alerts(&host, hours)?, target)?;
         println!("{text}\n");
         for part in [&format!("{target}: "), "odin", words] {
@@ -259,7 +261,7 @@ fn each_is_watched_after_setup_and_its_failure_names_host_and_job() -> Result<()
     for line in [
         "| rsync error:",
         "/srv/photos\" failed",
-        "cd: /srv/db",
+        "| connection refused",
         "| /srv/mail does not exist",
     ] {
         ensure!(said.contains(line), "no `{line}`");
