@@ -44,6 +44,8 @@ struct Verdict {
 impl State {
     /// Finds the alerts that the rules concern, after a restart or a change of the policy.
     pub(crate) fn rebuild_inhibitions(&mut self, policy: &Policy) {
+        // After a storm there is no memory for the old ones beside the new.
+        self.inhibitions = Inhibitions::default();
         self.inhibitions = Inhibitions::new(&self.groups, &policy.inhibit_rules);
     }
 

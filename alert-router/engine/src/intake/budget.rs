@@ -47,7 +47,7 @@ impl<'a> Budget<'a> {
 
         Self {
             sixth: policy.bounds.bytes / 6,
-            used: state.groups.open_bytes(),
+            used: state.used_bytes(),
             has_place: state.has_place(sender, head, policy),
             group_bytes: group.map_or_else(|| Group::bytes_of_new(head), |_| 0),
             important: group.map_or(0, |group| important(group).count()),
@@ -100,9 +100,14 @@ fn important(group: &Group) -> impl Iterator<Item = &TrackedAlert> {
 }
 
 impl State {
+    /// What inhibitions take is known only once an alert is taken, so the next webhook pays for it.
+    fn used_bytes(&self) -> usize {
+        self.groups.open_bytes() + self.inhibitions.bytes()
+    }
+
     /// Whether so many more bytes of any alerts fit.
     pub(super) fn fits(&self, bytes: usize, policy: &Policy) -> bool {
-        self.groups.open_bytes() + bytes <= policy.bounds.bytes / 6 * 4
+        self.used_bytes() + bytes <= policy.bounds.bytes / 6 * 4
     }
 
     /// Whether so much is free that the next webhook is not refused at once.

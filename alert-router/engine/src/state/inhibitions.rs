@@ -7,7 +7,7 @@
 use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use super::rules_by_name::RulesByName;
@@ -28,14 +28,21 @@ const CRITICAL_AFTER_CAUSE: Duration = Duration::from_secs(15 * 60);
 /// The most alerts that are tried as the one that inhibits another.
 pub(crate) const MAX_TRIED: usize = 16;
 
+/// What the entry of an alert counts for in the budget, and each of its places in a bucket.
+const ENTRY_BYTES: usize = 768;
+const PLACE_BYTES: usize = 128;
+
+/// An alert in a bucket. Most buckets have one, so a set for each would take ten times the memory.
+type Place<Key> = (Key, Arc<AlertRef>);
+
 /// The firing alerts that a rule concerns.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Inhibitions {
     alerts: BTreeMap<AlertRef, Entry>,
     /// The alerts that can inhibit others, the most severe first.
-    sources: BTreeMap<Bucket, BTreeSet<(Reverse<Severity>, AlertRef)>>,
+    sources: BTreeSet<Place<(Bucket, Reverse<Severity>)>>,
     /// The alerts that others can inhibit, but do not.
-    free_targets: BTreeMap<Bucket, BTreeSet<AlertRef>>,
+    free_targets: BTreeSet<Place<Bucket>>,
     rules_by_name: RulesByName,
 }
 
@@ -190,18 +197,20 @@ impl Inhibitions {
         added
     }
 
+    /// What it counts for in the budget.
+    pub(crate) fn bytes(&self) -> usize {
+        ENTRY_BYTES * self.alerts.len()
+            + PLACE_BYTES * (self.sources.len() + self.free_targets.len())
+    }
+
     fn insert(&mut self, alert: &AlertRef, entry: Entry) {
+        let shared = Arc::new(alert.clone());
         for bucket in &entry.source_in {
-            self.sources
-                .entry(*bucket)
-                .or_default()
-                .insert((Reverse(entry.severity), alert.clone()));
+            let key = (*bucket, Reverse(entry.severity));
+            self.sources.insert((key, shared.clone()));
         }
         for bucket in &entry.target_in {
-            self.free_targets
-                .entry(*bucket)
-                .or_default()
-                .insert(alert.clone());
+            self.free_targets.insert((*bucket, shared.clone()));
         }
         self.alerts.insert(alert.clone(), entry);
     }
@@ -233,15 +242,13 @@ impl Inhibitions {
         let Some(entry) = self.alerts.remove(alert) else {
             return BTreeSet::new();
         };
+        let shared = Arc::new(alert.clone());
         for bucket in &entry.source_in {
-            remove_from(
-                &mut self.sources,
-                bucket,
-                &(Reverse(entry.severity), alert.clone()),
-            );
+            let key = (*bucket, Reverse(entry.severity));
+            self.sources.remove(&(key, shared.clone()));
         }
         for bucket in &entry.target_in {
-            remove_from(&mut self.free_targets, bucket, alert);
+            self.free_targets.remove(&(*bucket, shared.clone()));
         }
         for target in &entry.inhibits {
             self.link(target, None);
@@ -263,14 +270,13 @@ impl Inhibitions {
             return false;
         }
         let before = std::mem::replace(&mut entry.inhibited_by, source.cloned());
-        for bucket in entry.target_in.clone() {
+        let shared = Arc::new(alert.clone());
+        for bucket in &entry.target_in {
+            let place = (*bucket, shared.clone());
             if source.is_some() {
-                remove_from(&mut self.free_targets, &bucket, alert);
+                self.free_targets.remove(&place);
             } else {
-                self.free_targets
-                    .entry(bucket)
-                    .or_default()
-                    .insert(alert.clone());
+                self.free_targets.insert(place);
             }
         }
         if let Some(before) = before.and_then(|before| self.alerts.get_mut(&before)) {
@@ -422,8 +428,7 @@ impl Inhibitions {
         let buckets = self.entry(source).source_in.iter();
         buckets
             .flat_map(|bucket| bucket.opposite())
-            .filter_map(|bucket| self.free_targets.get(&bucket))
-            .flatten()
+            .flat_map(|bucket| between(&self.free_targets, bucket, bucket))
     }
 
     /// The alerts that can inhibit this one: first the one that does, then the most severe of each
@@ -447,10 +452,8 @@ impl Inhibitions {
         bucket: Bucket,
         target: &'a Entry,
     ) -> impl Iterator<Item = &'a AlertRef> {
-        let sources = self.sources.get(&bucket).into_iter().flatten();
-        let as_severe = sources.take_while(|(Reverse(source), _)| *source >= target.severity);
-        as_severe
-            .map(|(_, source)| source)
+        let [most, least] = [Severity::Critical, target.severity].map(Reverse);
+        between(&self.sources, (bucket, most), (bucket, least))
             .filter(move |source| bucket.allows(self.entry(source), target))
     }
 
@@ -646,14 +649,20 @@ impl Entry {
     }
 }
 
-/// Removes a value from a bucket, and the bucket if it is empty then.
-fn remove_from<T: Ord>(buckets: &mut BTreeMap<Bucket, BTreeSet<T>>, bucket: &Bucket, value: &T) {
-    if let Some(values) = buckets.get_mut(bucket) {
-        values.remove(value);
-        if values.is_empty() {
-            buckets.remove(bucket);
-        }
-    }
+/// The alerts with the keys from `first` to `last`.
+fn between<Key: Ord>(
+    places: &BTreeSet<Place<Key>>,
+    first: Key,
+    last: Key,
+) -> impl Iterator<Item = &AlertRef> {
+    let before_all = Arc::new(AlertRef {
+        group: GroupId(String::new()),
+        key: AlertKey::first(),
+    });
+    places
+        .range((first, before_all)..)
+        .take_while(move |(key, _)| *key <= last)
+        .map(|(_, alert)| &**alert)
 }
 
 #[cfg(test)]
