@@ -117,11 +117,8 @@ fn a_repository_on_a_rest_server_is_read() {
         names(&mut *store, "snapshots"),
         [("0a1b".into(), 3, None), ("2c3d".into(), 5, None)]
     );
-    // A folder that the server cannot list is not empty.
-    assert_eq!(
-        store.list("index", 10).unwrap_err().kind,
-        FailureKind::Refused
-    );
+    // rclone lists a folder that does not exist. Its 404 means that the storage has failed.
+    assert_eq!(names(&mut *store, "index"), []);
     assert_eq!(store.get("snapshots/2c3d", 5).unwrap(), b"three");
     assert_eq!(
         store.get("snapshots/gone", 5).unwrap_err().kind,
@@ -132,7 +129,7 @@ fn a_repository_on_a_rest_server_is_read() {
         .unwrap_err();
     assert!(
         chain(&failure)
-            .contains("denied: status 401: Unauthorized; the user or the password is wrong"),
+            .contains("denied: status 401: 401 Unauthorized; the user or the password is wrong"),
         "{}",
         chain(&failure)
     );

@@ -364,11 +364,10 @@ fn a_verification_is_recorded_for_a_target_of_any_kind() {
             .contains("  verified    60 min ago\n")
     );
     verify(1, NOON + 60);
+    assert_eq!(verified(), 3, "two times, and the exit code");
+    let text = stage.role.explain(at(NOON + 3720));
     assert!(
-        verified() == 2
-            && stage
-                .role
-                .explain(at(NOON + 3720))
-                .contains("  verified    FAILED, 60 min ago\n")
+        text.contains("  verified    FAILED, 60 min ago\n"),
+        "{text}"
     );
 }
