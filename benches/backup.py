@@ -235,7 +235,7 @@ def method() -> list[str]:
         f"- The exporter runs in a control group of the kernel, not under systemd or Kubernetes. **unit**: the roles {unit.roles} with "
         f"{unit.mebibytes} MiB and {unit.tasks} tasks. **chart**: the role {chart.roles} with {chart.mebibytes} MiB. Both have "
         f"{limits.OPEN_FILES:,} open files and no swap.",
-        f"- Mixed targets are ten kinds in equal parts: restic with and without a password ({FEW} snapshots), directories ({FEW} dumps), "
+        f"- Mixed targets are ten kinds in equal parts: restic ({FEW} snapshots), directories with {FEW} plain or compressed dumps, "
         "markers, jobs, ZFS, S3, kopia, Velero and CronJobs. The last five, the pools and the node are recordings.",
         f"- A large repository has {MANY:,} snapshots, made by `restic rewrite` from one. Each repository has a key that takes 32 MiB.",
         "- Each run starts without a state, reads all targets, is reloaded with a changed configuration and reads all again. Meanwhile "

@@ -1,6 +1,7 @@
 """A machine with backups of every kind, and the lines of the configuration that watch them."""
 
 import base64
+import gzip
 import json
 import os
 import shutil
@@ -66,8 +67,10 @@ class Machine:
         self.write_secrets()
         self.make_repositories()
         (work / "dumps").mkdir()
+        (work / "packed").mkdir()
         for dump in range(FEW):
             (work / "dumps" / str(dump)).write_text("dump")
+            (work / "packed" / f"db-{dump}.sql.gz").write_bytes(gzip.compress(b"dump"))
             subprocess.run([program, "run", "--state-dir", work / "runs", "--target", "job", "--", "true"], check=True)
 
     def write_secrets(self) -> None:
@@ -136,7 +139,7 @@ class Machine:
         def ten(n: int) -> list[str]:
             return [
                 self.restic("small", n),
-                f"times-{n}: {{restic: {{repository: {self.copy('small', n)}}}}}",
+                f"packed-{n}: {{files: {{newest-in: {self.copy('packed', n)}}}}}",
                 self.dumps(n),
                 f"marker-{n}: {{files: {{marker: {self.copy('dumps', n)}/0}}}}",
                 self.job(n),
