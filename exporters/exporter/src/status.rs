@@ -47,10 +47,39 @@ pub(crate) fn route(in_force: Arc<Mutex<InForce>>, running: Arc<Explanations>) -
             // Several sources may fail at the same file.
             unread.sort();
             unread.dedup();
-            unread.truncate(MOST_ERRORS);
+            shorten(&mut unread, role.name());
             status.unread.insert(role.name().to_owned(), unread);
         }
         let body = serde_json::to_string(&status).unwrap_or_default();
         std::future::ready(Answer::json(200, body))
     })
+}
+
+/// Puts their number in the place of the errors that are too many.
+fn shorten(unread: &mut Vec<Unread>, role: &str) {
+    let rest = unread.split_off(unread.len().min(MOST_ERRORS));
+    if !rest.is_empty() {
+        unread.push(Unread {
+            error: format!(
+                "and {} more, see `gjallarhorn-exporter explain {role}`",
+                rest.len()
+            ),
+            is_denied: rest.iter().any(|one| one.is_denied),
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn errors_that_are_not_listed_are_counted() {
+        for (count, listed, last) in [(10, 10, "9"), (13, 11, "and 3 more, ")] {
+            let mut unread = Vec::from_iter((0..count).map(|n| Unread::denied(n.to_string())));
+            shorten(&mut unread, "backup");
+            assert_eq!(unread.len(), listed);
+            assert!(unread[listed - 1].error.starts_with(last) && unread[listed - 1].is_denied);
+        }
+    }
 }

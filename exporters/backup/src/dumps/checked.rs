@@ -13,6 +13,10 @@ pub(crate) enum Check {
     /// It is not read.
     #[default]
     None,
+    /// It looks compressed, and is not read for this reason.
+    Skipped(&'static str),
+    /// It is intact, and holds nothing.
+    Empty,
     /// It will be read, or may still grow.
     Pending,
     /// It was intact at this time, in seconds since 1970.

@@ -93,6 +93,14 @@ impl Dump {
         self.size == Some(size) && self.written.map(Timestamp::as_second) == Some(written)
     }
 
+    /// Notes what is known of its content.
+    pub(crate) fn set_check(&mut self, check: Check) {
+        self.check = check;
+        if check == Check::Empty {
+            self.size = Some(0);
+        }
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.size == Some(0)
     }
@@ -157,6 +165,7 @@ impl Dumps {
         for item in reading.items.values_mut() {
             item.count = Some(dumps.len());
             item.generations = Some(series::generations(&dumps, &regular));
+            item.series = series::times(&dumps, &regular);
             // The size that the model remembers has that of a series which is gone.
             item.sizes_vary |= memory.has_fewer_sizes_than(&before);
             if item.sizes_vary {

@@ -70,6 +70,25 @@ pub(super) fn generations(dumps: &[Dump], regular: &BTreeMap<String, Regular>) -
     counts.into_values().max().unwrap_or(0)
 }
 
+/// The times of the files of each series, if there are several. A chain of full and incremental
+/// backups may begin anew, and is left out.
+pub(super) fn times(
+    dumps: &[Dump],
+    regular: &BTreeMap<String, Regular>,
+) -> BTreeMap<String, Vec<i64>> {
+    let is_steady = |dump: &&Dump| {
+        regular
+            .get(dump.series())
+            .is_some_and(|one| !one.sizes_vary)
+    };
+    let mut times = BTreeMap::<String, Vec<i64>>::new();
+    for dump in dumps.iter().filter(|_| regular.len() > 1).filter(is_steady) {
+        let series = dump.series().to_owned();
+        times.entry(series).or_default().push(dump.time);
+    }
+    times
+}
+
 impl Memory {
     /// Takes over the files that exist, oldest first, and returns the series that come regularly.
     pub(super) fn update(&mut self, dumps: &[Dump], now: i64) -> BTreeMap<String, Regular> {

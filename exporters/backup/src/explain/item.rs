@@ -95,7 +95,8 @@ pub(super) fn watched(
     };
     if let Some(reach) = record.history.lost() {
         let reach = span(Duration::from_secs(reach));
-        let _ = writeln!(out, "  history     GONE: it reached back {reach}");
+        let what = record.history.lost_series().unwrap_or("it");
+        let _ = writeln!(out, "  history     GONE: {what} reached back {reach}");
     }
     if let Some(state) = state {
         newest(state, now, out);

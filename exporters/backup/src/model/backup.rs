@@ -1,6 +1,7 @@
 //! What a source says of its backups, whatever the tool that made them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use gjallarhorn_metrics::label_values;
@@ -126,6 +127,9 @@ pub struct Item {
     pub count: Option<usize>,
     /// How many of them do not need each other, if `count` has their parts or increments too.
     pub(crate) generations: Option<usize>,
+    /// If it has several series of dumps: when the files of each were complete, in seconds since
+    /// 1970, oldest first.
+    pub(crate) series: BTreeMap<String, Vec<i64>>,
     /// When the next one is expected, if the source itself says so. It is used unless the
     /// configuration gives a schedule.
     pub schedule: Option<Schedule>,
@@ -213,6 +217,8 @@ pub struct Reading {
     pub(crate) denied: Option<String>,
     /// Whether the job may still open a newest backup that is closed. Nobody is asked to then.
     pub(crate) may_open: bool,
+    /// The times that backups which are still there may have had before, in seconds since 1970.
+    pub(crate) earlier_times: Vec<RangeInclusive<i64>>,
     /// What was found in the backups, if the source can look into them.
     pub read_back: Option<ReadBack>,
 }

@@ -1,8 +1,11 @@
 //! How far back the backups of an item reach, on each disk that has some, and whether that was
 //! lost.
 //!
-//! A retention leaves several backups, or takes them one by one. A disk that takes its turn is
-//! known by its number, or by the newest backup that it had when it left.
+//! A retention takes backups one by one, or about as many days of them as have passed since it last
+//! ran. A disk that takes its turn is known by its number, or by the newest backup that it had when
+//! it left.
+
+use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -10,8 +13,10 @@ use serde::{Deserialize, Serialize};
 use super::backup::{Backup, Item, Outcome};
 use super::status::Status;
 
-/// A loss leaves at most so many backups. Fewer are no history.
+/// Fewer backups are no history.
 const FEW: usize = 3;
+/// A monthly clean-up shortens a history by less than this (seconds).
+const ONE_CLEAN_UP: i64 = 45 * 86_400;
 /// A loss is reported for so long (seconds).
 const REPORTED: i64 = 7 * 86_400;
 /// So many other disks are remembered: one for each day of the week.
@@ -39,15 +44,21 @@ struct Reach {
     count: usize,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     disk: Option<Disk>,
+    /// When the oldest one was last seen to go.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    cleaned: Option<i64>,
 }
 
 /// Backups that are gone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Loss {
     /// When it was noticed, in seconds since 1970.
     at: i64,
     /// What there was before.
     of: Reach,
+    /// The series of dumps, if the others were not lost.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    series: Option<String>,
 }
 
 /// What is remembered of the backups of an item.
@@ -59,6 +70,9 @@ pub(crate) struct History {
     /// What was here earlier, and may come back. The last one to leave is first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     away: Vec<Reach>,
+    /// The series of dumps of `here`, if it has several.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    series: BTreeMap<String, Reach>,
     #[serde(skip_serializing_if = "Option::is_none")]
     loss: Option<Box<Loss>>,
 }
@@ -73,6 +87,17 @@ impl History {
     pub(crate) fn lost(&self) -> Option<u64> {
         let loss = self.loss.as_ref()?;
         Some(loss.of.span().unsigned_abs())
+    }
+
+    /// The series of dumps that was lost, unless all backups were.
+    pub(crate) fn lost_series(&self) -> Option<&str> {
+        self.loss.as_ref()?.series.as_deref()
+    }
+
+    /// Whether the backups that were seen last are on this disk.
+    pub(crate) fn is_on(&self, disk: Option<Disk>) -> bool {
+        self.here
+            .is_some_and(|here| disk.is_some() && here.disk == disk)
     }
 
     /// Whether the backups that were seen last are on another disk than this one.
@@ -101,6 +126,7 @@ impl History {
             return;
         };
         let is_swapped = self.is_swapped(item, disk);
+        self.update_series(item, is_swapped || status.interval.is_zero(), now);
         let Some(last) = self.here.replace(seen) else {
             return;
         };
@@ -113,10 +139,12 @@ impl History {
             false => Some(last),
         };
         let lost = before.filter(|before| before.is_lost_in(seen, now));
-        self.loss.take_if(|loss| loss.of.is_back_in(seen));
+        self.here = Some(seen.after(before, now));
+        self.loss
+            .take_if(|loss| loss.series.is_none() && loss.of.is_back_in(seen));
         if let Some(of) = lost.filter(|_| !status.interval.is_zero()) {
-            let at = now.as_second();
-            self.loss = Some(Box::new(Loss { at, of }));
+            let (at, series) = (now.as_second(), None);
+            self.loss = Some(Box::new(Loss { at, of, series }));
         }
 
         // What looks lost may be on a disk that has the same number as this one.
@@ -126,6 +154,26 @@ impl History {
         }
         self.away.retain(|away| !away.is_in(item));
         self.away.truncate(MOST_AWAY);
+    }
+
+    /// Compares each series of dumps with itself, unless they begin anew.
+    fn update_series(&mut self, item: &Item, is_anew: bool, now: Timestamp) {
+        let known = std::mem::take(&mut self.series);
+        for (name, ends) in item.series.iter().filter(|_| !item.is_excerpt) {
+            let reach = |newest: &i64| Reach::to(*newest, ends.iter().copied(), ends.len());
+            let Some(seen) = ends.last().and_then(reach) else {
+                continue;
+            };
+            let before = known.get(name).copied().filter(|_| !is_anew);
+            self.series.insert(name.clone(), seen.after(before, now));
+
+            self.loss
+                .take_if(|loss| loss.series.as_ref() == Some(name) && loss.of.is_back_in(seen));
+            if let Some(of) = before.filter(|before| before.is_lost_in(seen, now)) {
+                let (at, series) = (now.as_second(), Some(name.clone()));
+                self.loss = Some(Box::new(Loss { at, of, series }));
+            }
+        }
     }
 
     /// Ends the report of a loss that is old, or that `usual_since` says was made on purpose.
@@ -156,15 +204,30 @@ impl Reach {
             .iter()
             .filter(|backup| backup.outcome != Outcome::Failed)
             .map(|backup| backup.finished.as_second());
+        let count = item.generations.or(status.count).unwrap_or(0);
+        Reach::to(newest, ends, count).map(|reach| Reach { disk, ..reach })
+    }
+
+    fn to(newest: i64, ends: impl Iterator<Item = i64> + Clone, count: usize) -> Option<Reach> {
         let oldest = ends.clone().min()?;
         let between = ends.filter(|end| oldest < *end && *end < newest);
         Some(Reach {
             oldest,
             newest,
             previous: between.max().unwrap_or(newest),
-            count: item.generations.or(status.count).unwrap_or(0),
-            disk,
+            count,
+            disk: None,
+            cleaned: None,
         })
+    }
+
+    /// With the time of the last clean-up.
+    fn after(self, before: Option<Reach>, now: Timestamp) -> Reach {
+        let cleaned = before.and_then(|before| match self.oldest > before.oldest {
+            true => Some(now.as_second()),
+            false => before.cleaned,
+        });
+        Reach { cleaned, ..self }
     }
 
     fn span(self) -> i64 {
@@ -195,7 +258,14 @@ impl Reach {
         let was_history = self.count >= FEW
             && self.span() / 2 > since(self.newest)
             && self.previous.saturating_sub(self.oldest) > since(self.previous);
-        let is_rest = seen.count <= FEW && seen.span() < self.span() / 10;
+        let ordinary = match self.cleaned {
+            Some(cleaned) => since(cleaned).saturating_mul(2).min(ONE_CLEAN_UP),
+            None if seen.count > FEW => ONE_CLEAN_UP,
+            None => 0,
+        };
+        let is_rest = seen.span() < self.span() / 10
+            && seen.count + 1 < self.count
+            && seen.oldest.saturating_sub(self.oldest) > ordinary;
         was_history && seen.count < self.count && (is_rest || seen.oldest > self.newest)
     }
 

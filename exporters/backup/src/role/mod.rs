@@ -185,7 +185,7 @@ impl Backup {
         let found = coverage.map(|coverage| coverage.find(&target.name, &mut reading));
 
         let (before, _) = target.state();
-        if reading.is_blank && before.has_backups() {
+        if reading.is_blank && before.had_backups_elsewhere(reading.disk) {
             let failure = Failure::new(
                 FailureKind::Absent,
                 "find",

@@ -13,8 +13,8 @@ use jiff::Timestamp;
 use crate::model::read_back::ReadBack;
 use crate::model::volumes::Volumes;
 use crate::model::{
-    Backup, Comparison, Ended, ExitCodes, Expectation, FAST_CLOCK, Gone, Item, Outcome, Reading,
-    Record, Schedule, Status,
+    Backup, Comparison, Disk, Ended, ExitCodes, Expectation, FAST_CLOCK, Gone, Item, Outcome,
+    Reading, Record, Schedule, Status,
 };
 
 mod plan;
@@ -153,6 +153,14 @@ impl TargetState {
     pub(crate) fn has_backups(&self) -> bool {
         self.watched()
             .any(|(_, record)| record.last_success.is_some())
+    }
+
+    /// Whether a blank folder on `disk` hides backups. What was closed on that very disk may never
+    /// have held any.
+    pub(crate) fn had_backups_elsewhere(&self, disk: Option<Disk>) -> bool {
+        self.watched().any(|(_, record)| {
+            record.last_success.is_some() && !(record.is_closed && record.history.is_on(disk))
+        })
     }
 
     /// Whether the newest backup of something cannot be looked into.
@@ -361,6 +369,10 @@ impl ItemState {
             .backups
             .iter()
             .any(|backup| Some(backup.finished.as_second()) == record.last_success);
+        let is_moved = record.last_success.is_some_and(|last| {
+            let mut times = reading.earlier_times.iter();
+            times.any(|times| times.contains(&last))
+        });
         let expected = plan.expectation(&item, record.since());
         let comparison = Comparison {
             remembered: record.baseline,
@@ -387,7 +399,7 @@ impl ItemState {
         let lost = record.lost;
         record.update(&status, now);
         // One that is still there is not lost, even if it does not count as good any more.
-        if is_listed || item.is_runs || !is_whole(reading) || !record.is_checked {
+        if is_listed || is_moved || item.is_runs || !is_whole(reading) || !record.is_checked {
             record.lost = lost;
         }
         record.is_checked = true;

@@ -14,6 +14,16 @@ const AFTER_EACH_COPY: &str =
 /// The most links that are followed on the way to a backup.
 const MOST_LINKS: usize = 8;
 
+/// Folders with keys and settings, beside the hidden ones. Nobody is asked to open them.
+const SETTINGS: [&str; 2] = ["etc", "snap"];
+
+/// Whether a path inside a copy leads through a folder of keys and settings.
+pub(crate) fn is_settings(path: &Path) -> bool {
+    path.iter().any(|name| {
+        name.as_encoded_bytes().starts_with(b".") || SETTINGS.iter().any(|known| name == *known)
+    })
+}
+
 /// For a restic repository. Restic gives the group the same rights on new files as `config` has.
 pub(crate) fn for_repository(folder: &Path) -> String {
     let folder = &without_links(folder);
@@ -24,9 +34,24 @@ pub(crate) fn for_repository(folder: &Path) -> String {
     advice(folder, &command)
 }
 
-/// For a folder whose files are only listed.
+/// For a folder whose files are only listed. Keys and settings below it stay closed.
 pub(crate) fn for_listing(folder: &Path) -> String {
     let folder = &without_links(folder);
+    let names = SETTINGS.map(|name| format!(" -o -name {name}")).concat();
+    let not_itself = match folder.file_name().map(Path::new).is_some_and(is_settings) {
+        true => format!(" ! -samefile {}", quoted(folder)),
+        false => String::new(),
+    };
+    let skipped = format!(r"{not_itself} \( -name '.*'{names} \) -prune -o");
+    listing(folder, &skipped)
+}
+
+/// The same for a folder that shows nothing but closed settings.
+pub(crate) fn for_listing_all(folder: &Path) -> String {
+    listing(&without_links(folder), "")
+}
+
+fn listing(folder: &Path, skipped: &str) -> String {
     // A job may write to the folder through its group, and `setup` gives the service that group.
     let has_group = |top: fs::Metadata| top.mode() & 0o050 == 0o050 && top.gid() != 0;
     let depth = if fs::metadata(folder).is_ok_and(has_group) {
@@ -35,7 +60,7 @@ pub(crate) fn for_listing(folder: &Path) -> String {
         ""
     };
     let command = format!(
-        "sudo find {}{depth} -type d ! -perm -o=rx -exec chgrp {GROUP} {{}} + -exec chmod g+rx {{}} +",
+        "sudo find {}{depth}{skipped} -type d ! -perm -o=rx -exec chgrp {GROUP} {{}} + -exec chmod g+rx {{}} +",
         quoted(folder)
     );
     advice(folder, &command) + AFTER_EACH_COPY

@@ -426,6 +426,21 @@ fn the_end_of_a_run_is_recorded_on_a_full_disk() {
 }
 
 #[test]
+fn a_failed_job_that_left_no_lines_is_explained_too() {
+    let host = Host::new();
+    for (code, is_said) in [(1, true), (0, false)] {
+        let ran = host.run(&["sh", "-c", &format!("echo no space left; exit {code}")]);
+        assert_eq!(ran.out, "no space left\n");
+        let text = host.explained();
+        let has_reason = text.contains("wrote nothing to standard error");
+        assert!(
+            has_reason == is_said && !text.contains("no space"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
 fn a_failed_job_is_explained_with_its_exit_code_and_its_last_lines() {
     let host = Host::new();
     let script = "echo the dump; seq 100000 >&2; echo no space left >&2; exit 12";

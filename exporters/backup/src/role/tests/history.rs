@@ -22,6 +22,8 @@ fn restic(folder: &Path, arguments: &str) {
 }
 
 fn back_up(folder: &Path, time: u64) {
+    // Each snapshot has a tree of its own.
+    write(&folder.join("password"), "word", time);
     let time = utc(at(time)).strftime("%F %T");
     restic(
         folder,
@@ -100,6 +102,13 @@ fn a_first_retention_and_a_drawer_are_quiet_and_a_wrong_forget_is_not() {
 
     restic(folder, "forget,--keep-last,1");
     assert!(is_lost("ok"));
+
+    // What the runbook advises makes no item.
+    restic(folder, "recover");
+    let snapshots = fs::read_dir(folder.join("served/backups/snapshots")).unwrap();
+    assert_eq!(snapshots.count(), 2);
+    let (_, page) = look(folder, "/served/backups");
+    assert!(page.contains(LOST) && !page.contains("/recover"), "{page}");
 }
 
 #[test]
@@ -154,5 +163,32 @@ fn a_folder_on_another_disk_has_lost_nothing() {
         assert!(page.contains(&newest) && !page.contains(LOST), "{page}");
         assert!(page.contains("backup_lost_total{target=\"dumps\",item=\"\"} 0"));
         fs::remove_file(&link).unwrap();
+    }
+}
+
+#[test]
+fn one_series_of_dumps_loses_its_history_beside_another() {
+    for (deleted, is_lost) in [(60, true), (57, true), (7, false)] {
+        let folder = tempfile::tempdir().unwrap();
+        let dumps = folder.path().join("srv/dumps");
+        let dump = |name: &str, day: u64| dumps.join(format!("{name}-{day}.sql"));
+        let fill = |name| (0..61).for_each(|day| write(&dump(name, day), "1", NOON + day * DAY));
+        let look = |hours: u64| {
+            let (stage, now) = (
+                stage(folder.path(), DUMPS),
+                at(NOON + 60 * DAY + hours * 3600),
+            );
+            stage.rounds(now);
+            let is_named = stage.role.explain(now).contains("GONE: wiki-*.sql reached");
+            (stage.page(now).contains(LOST), is_named)
+        };
+        fill("nextcloud");
+        fill("wiki");
+        assert_eq!(look(1), (false, false));
+
+        (0..deleted).for_each(|day| fs::remove_file(dump("wiki", day)).unwrap());
+        assert_eq!([look(2), look(3)], [(is_lost, is_lost); 2], "{deleted}");
+        fill("wiki");
+        assert_eq!(look(4), (false, false));
     }
 }

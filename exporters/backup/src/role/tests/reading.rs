@@ -10,6 +10,7 @@ use tempfile::TempDir;
 use super::*;
 
 const DAYS: &str = "targets: {days: {files: {newest-in: /days, name: '%Y-%m-%d'}, every: 24h}}";
+const MIRROR: &str = "targets: {days: {files: {newest-in: /days, recursive: true}, every: 24h}}";
 const LAST_GOOD: &str = "backup_last_success_timestamp_seconds";
 const NOT_KNOWN: &str = "backup_not_known_timestamp_seconds";
 const LOST: &str = "backup_lost_total";
@@ -30,6 +31,18 @@ impl House {
         shell.env("RESTIC", checkout().join("tests/rig/restic/restic.sh"));
         let output = shell.current_dir(&self.0).output().unwrap();
         assert!(output.status.success(), "{script}: {output:?}");
+    }
+
+    /// Gives everything below `days` this time.
+    fn date(&self, time: u64) {
+        self.run(&format!("find days -exec touch -d @{time} {{}} +"));
+    }
+
+    /// Runs the command that was advised. The service of this test is among the others.
+    fn follow(&self, seen: &Seen) {
+        let command = seen.1.split('`').find(|part| part.starts_with("sudo find"));
+        let command = command.unwrap().replace("chgrp backup", "true");
+        self.run(&command.replace("sudo ", "").replace("g+rx", "a+rx"));
     }
 
     /// Writes what a command prints into the folder of dumps.
@@ -139,6 +152,8 @@ fn a_dump_that_is_closed_encrypted_or_too_large_stays_made() {
         let stage = house.start(DUMPS);
         let seen = read(&stage, NOON + 3600);
         seen.is("made", Some(NOON));
+        let has_reason = seen.1.contains(&format!("{name} is not read back: it"));
+        assert_eq!(has_reason, name != "db.sql.gz.001", "{}", seen.1);
         assert_eq!(seen.value("backup_read_back_state"), None, "{command}");
         assert!(stage.role.unread(at(NOON + 3600)).is_empty(), "{command}");
     }
@@ -239,7 +254,7 @@ fn a_dated_folder_that_cannot_be_listed_is_not_known_until_it_is_opened() {
 #[test]
 fn a_folder_with_data_is_made_and_one_that_its_job_will_open_asks_for_nothing() {
     let house = House::new();
-    house.run("mkdir -p days/2026-12-17/private; cp sql days/2026-12-17; chmod 0 days/*/private");
+    house.run("mkdir -p days/2026-12-17; cp sql days/2026-12-17");
     house.run("touch -d @1000 days/*/* days/*");
     let stage = house.start(&DAYS.replace("%d", "%d*").replace("24h", "72h"));
     assert_eq!(read(&stage, NOON).word(), "made");
@@ -250,7 +265,7 @@ fn a_folder_with_data_is_made_and_one_that_its_job_will_open_asks_for_nothing() 
     assert_eq!(stage.state_of("files", "days"), Some("ok"));
     read(&stage, written + DAY);
     assert_eq!(stage.state_of("files", "days"), Some("denied"));
-    house.run("chmod 755 days/* days/*/private");
+    house.run("chmod 755 days/*");
 }
 
 #[test]
@@ -297,4 +312,122 @@ fn restic_without_its_password_is_not_known_and_overdue_only_by_its_files() {
     let seen = Seen(stage.page(at(NOON)), stage.role.explain(at(NOON)));
     assert_eq!(stage.state_of("restic", "r"), Some("ok"));
     assert_eq!((seen.word(), seen.value(NOT_KNOWN)), ("OVERDUE", None));
+}
+
+#[test]
+fn a_copy_with_closed_settings_is_judged_by_the_rest() {
+    for (left, word) in [(61, "made"), (2, "much smaller")] {
+        let house = House::new();
+        house.run(&format!(
+            "for day in 15:61 16:61 17:{left}; do
+               copy=days/2026-12-${{day%:*}}; mkdir -p $copy/etc/ssl $copy/.config
+               mkdir -m 0 $copy/.ssh $copy/.config/x $copy/lost+found $copy/etc/ssl/private
+               for file in $(seq ${{day#*:}}); do echo photo > $copy/$file.jpg; done
+             done"
+        ));
+        house.date(NOON - 10 * DAY);
+        let stage = house.start(DAYS);
+        let seen = read(&stage, NOON);
+        assert_eq!(seen.word(), word, "{}", seen.1);
+        assert!(!seen.1.contains("sudo") && !seen.1.contains("not known"));
+        assert!(stage.role.unread(at(NOON)).is_empty());
+    }
+}
+
+#[test]
+fn a_copy_with_a_closed_home_is_not_known_and_its_keys_stay_closed() {
+    for (config, copy) in [(DAYS, "days/2026-12-17"), (MIRROR, "days")] {
+        let house = House::new();
+        house.run(&format!(
+            "mkdir -p {copy}/etc {copy}/home/anna/.ssh; echo root > {copy}/etc/passwd
+             chmod 700 {copy}/home/anna/.ssh {copy}/home/anna"
+        ));
+        house.date(NOON - 3600);
+        let stage = house.start(config);
+        let seen = read(&stage, NOON);
+        seen.is("not known", None);
+        assert_eq!(stage.state_of("files", "days"), Some("denied"));
+
+        house.follow(&seen);
+        house.run(&format!("test $(stat -c %a {copy}/home/anna/.ssh) = 700"));
+        assert_eq!(read(&stage, NOON + 600).word(), "made");
+    }
+}
+
+#[test]
+fn a_mirror_whose_data_is_all_closed_is_not_known() {
+    for (folder, fill, word) in [
+        ("anna", "cp sql", "made"),
+        (".anna", "cp sql", "made"),
+        ("anna", "test -d", "none yet"),
+    ] {
+        let house = House::new();
+        house.run(&format!("mkdir -m 700 days/{folder}; {fill} days/{folder}"));
+        house.date(NOON - 3600);
+        let stage = house.start(MIRROR);
+        let seen = read(&stage, NOON);
+        seen.is("not known", None);
+        assert_eq!(stage.state_of("files", "days"), Some("denied"));
+
+        house.follow(&seen);
+        let seen = read(&stage, NOON + 600);
+        assert_eq!(seen.word(), word, "{}", seen.1);
+
+        // Its job closes it, and has some hours to open it again.
+        house.run(&format!("chmod 700 days/{folder}"));
+        for (hours, state) in [(1, "ok"), (7, "denied")] {
+            read(&stage, NOON + hours * 3600).is("not known", None);
+            assert_eq!(stage.state_of("files", "days"), Some(state));
+        }
+    }
+}
+
+#[test]
+fn a_dated_folder_that_turns_out_empty_was_not_deleted() {
+    for (before, change, lost) in [
+        ("chmod 0 days/*", "chmod 755 days/*", 0),
+        ("cp sql days/*18", "rm days/*18/sql", 0),
+        ("cp sql days/*18", "rm -r days/*18", 1),
+    ] {
+        let house = House::new();
+        house.run(&format!("mkdir days/2026-12-17 days/2026-12-18; {before}"));
+        house.date(NOON - 3600);
+        let stage = house.start(DAYS);
+        read(&stage, NOON);
+
+        // The time of today's folder moves, as after each change.
+        house.run(change);
+        house.date(NOON);
+        let seen = read(&stage, NOON + 3600);
+        assert_eq!(seen.says("EMPTY").value(LOST), Some(lost), "{change}");
+    }
+}
+
+#[test]
+fn an_archive_without_a_file_is_empty() {
+    let long = "x".repeat(120);
+    for (command, is_empty) in [
+        ("tar cz mnt", true),
+        ("tar cz --format=pax mnt", true),
+        ("tar cz -T /dev/null", true),
+        ("gzip < /dev/null; gzip < /dev/null", true),
+        ("echo 1 > mnt/z; tar cz --sort=name mnt", false),
+        ("echo 1 > mnt/z; tar cz --format=pax mnt", false),
+        ("tar cz -g list mnt", false),
+        ("echo 1 | gzip", false),
+        ("head -c 99999 /dev/zero | cat - sql | gzip", false),
+    ] {
+        let house = House::new();
+        house.run(&format!("mkdir -p mnt/{long}"));
+        for day in 0..3 {
+            house.dump(&format!("mnt-{day}.tar.gz"), command, NOON + day * DAY);
+        }
+        for _restart in 0..2 {
+            let seen = read(&house.start(DUMPS), NOON + 2 * DAY + 3600);
+            match is_empty {
+                true => seen.is("newest is bad", Some(0)).says("EMPTY"),
+                false => seen.is("read back", Some(NOON + 2 * DAY)),
+            };
+        }
+    }
 }

@@ -106,8 +106,9 @@ fn old_repository() -> (Watch, Vec<i64>) {
 
 #[test]
 fn a_year_with_a_usual_retention_of_restic_is_quiet_and_so_is_its_first_day() {
-    for clean in USUAL {
-        for first in [0, 360] {
+    // A first day that takes nine tenths of a year is like a wrong `forget`.
+    for (clean, unpruned) in USUAL.into_iter().zip([360, 360, 40, 40, 40]) {
+        for first in [0, unpruned] {
             let (mut watch, mut backups) =
                 (Watch::every(DAY), Vec::from_iter((0..first).map(night)));
             // The machine is off for a holiday.
@@ -125,8 +126,8 @@ fn a_year_with_the_template_of_sanoid_is_quiet_and_so_is_its_first_day() {
         (DAY, 365, |daily| keep_last(daily, 30)),
         (31 * DAY, 12, |monthly| keep_last(monthly, 3)),
     ];
-    for (pace, count, clean) in series {
-        for first in [0, count] {
+    for ((pace, count, clean), unpruned) in series.into_iter().zip([40 * 24, 270, 12]) {
+        for first in [0, unpruned] {
             let time = |number| START + number * pace;
             let (mut watch, mut snapshots) =
                 (Watch::every(pace), Vec::from_iter((0..first).map(time)));
@@ -183,6 +184,8 @@ fn a_history_is_lost_if_only_new_backups_or_the_last_few_are_left() {
         (301..=305, USB),
         (300..=300, USB),
         (298..=300, USB),
+        (297..=300, USB),
+        (294..=300, USB),
         (301..=301, below_the_mount_point),
     ] {
         let (mut watch, backups) = old_repository();
@@ -236,4 +239,41 @@ fn a_record_without_a_history_opens_whole_and_nothing_is_lost_by_that() {
     assert_eq!(watch.read(&[night(0)], USB, night(0) + HOUR), [""; 0]);
     let record = &watch.state.records["odin"];
     assert_eq!((record.first_seen, record.lost), (5, 2));
+}
+
+#[test]
+fn a_year_with_weekly_or_monthly_pruning_is_quiet() {
+    for clean in USUAL {
+        for (pace, days) in [(DAY, 7), (DAY, 31), (6 * HOUR, 7), (6 * HOUR, 31)] {
+            let (mut watch, mut backups) = (Watch::every(pace), Vec::new());
+            for since in (0..365 * DAY / pace).map(|number| number * pace) {
+                let is_due = since % (days * DAY) == 0;
+                let clean = if is_due { clean } else { |_: &mut Vec<i64>| () };
+                watch.job(&mut backups, USB, START + since, clean);
+            }
+        }
+    }
+}
+
+#[test]
+fn keeping_the_last_few_is_quiet_after_a_pause() {
+    let few: [Retention; 2] = [|all| keep_last(all, 3), |all| keep_last(all, 4)];
+    for (clean, pause) in few.into_iter().flat_map(|one| [(one, 31), (one, 90)]) {
+        let (mut watch, mut backups) = (Watch::every(DAY), Vec::new());
+        for number in (0..10).chain(10 + pause..20 + pause) {
+            watch.job(&mut backups, USB, night(number), clean);
+        }
+    }
+}
+
+#[test]
+fn a_short_history_that_was_pruned_steadily_is_lost_too() {
+    let (mut watch, mut backups) = (Watch::every(HOUR), Vec::new());
+    for hour in 0..=200 {
+        let clean: Retention = |all| keep_last(all, 168);
+        watch.job(&mut backups, USB, START + hour * HOUR, clean);
+    }
+    keep_last(&mut backups, 5);
+    let now = START + 200 * HOUR + 900;
+    assert_eq!(watch.read(&backups, USB, now), ["history"]);
 }

@@ -9,11 +9,12 @@ use gjallarhorn_service::failure::chain;
 use jiff::{SignedDuration, Timestamp};
 
 use super::modified;
-use super::walk::{Budget, walk};
+use super::walk::{Budget, Closed, walk};
 use crate::dumps::Dump;
 use crate::dumps::parse::dated_name::Period;
 use crate::dumps::parse::file_name::{holds_nothing, is_dump, is_no_backup};
 use crate::model::FAST_CLOCK;
+use crate::stores::permissions::is_settings;
 
 /// A folder with more dumps is judged as a whole.
 const MOST_DUMPS: usize = 50;
@@ -36,8 +37,10 @@ pub(super) struct Contents {
     /// Why some are missing here.
     unread: Option<String>,
     /// A part that may not be read.
-    pub(super) denied: Option<String>,
-    /// Whether it cannot be listed, or only parts of it that have no data.
+    pub(super) denied: Option<Closed>,
+    /// Says which settings are not counted.
+    uncounted: Option<String>,
+    /// Whether it cannot be listed, or a part of it that may have its data.
     pub(super) is_closed: bool,
     /// The newest time of anything in it. That of a folder moves whenever a file is created in it.
     written: Timestamp,
@@ -70,16 +73,21 @@ impl Contents {
         });
         match unread {
             Ok(left_out) => {
-                contents.is_closed = left_out.denied.is_some() && contents.size == 0;
-                contents.unread = left_out.why;
-                contents.denied = left_out.denied;
+                contents.denied = left_out.closed(contents.size);
+                contents.is_closed = contents.denied.is_some();
+                contents.uncounted = left_out.note();
+                let settings = left_out.settings.filter(|_| contents.is_closed);
+                contents.unread = left_out.why.or(settings);
             }
             Err(failure) => {
+                let why = chain(&failure);
                 contents.is_closed = true;
-                contents.unread = Some(chain(&failure));
-                if failure.kind == FailureKind::Denied {
-                    contents.denied.clone_from(&contents.unread);
-                }
+                contents.unread = Some(why.clone());
+                let closed = match folder.file_name().map(Path::new).is_some_and(is_settings) {
+                    true => Closed::Settings(why),
+                    false => Closed::Data(why),
+                };
+                contents.denied = (failure.kind == FailureKind::Denied).then_some(closed);
             }
         }
         contents
@@ -170,10 +178,11 @@ impl Contents {
         self.dumps.iter().map(file).collect()
     }
 
-    /// Why its size is not known.
+    /// Why its size is not known, or what that lacks.
     pub(super) fn note(&self, name: &str) -> Option<String> {
         self.unread
             .as_ref()
             .map(|why| format!("It is not known whether {name} is empty or has shrunk: {why}"))
+            .or_else(|| self.uncounted.clone())
     }
 }

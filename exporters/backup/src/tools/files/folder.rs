@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs::Metadata;
+use std::ops::RangeInclusive;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::Duration;
@@ -13,7 +14,7 @@ use jiff::tz::TimeZone;
 use super::contents::Contents;
 use super::modified;
 use super::read_back::Reader;
-use super::walk::{Budget, walk};
+use super::walk::{Budget, Closed, walk};
 use crate::dumps::parse::dated_name::{DatedName, Period};
 use crate::dumps::parse::file_name::{is_no_backup, is_unfinished};
 use crate::dumps::{Dump, Dumps, ONE_RUN, note, whole};
@@ -52,6 +53,13 @@ struct Entry {
     metadata: Metadata,
 }
 
+impl Entry {
+    /// The times that a dated folder may have had, in seconds since 1970. Each change moves it.
+    fn earlier_times(&self) -> Option<RangeInclusive<i64>> {
+        Some(self.period?.from.as_second()..=self.finished.as_second())
+    }
+}
+
 impl Folder {
     pub(super) fn new(paths: &Paths) -> Folder {
         Folder {
@@ -67,14 +75,14 @@ impl Folder {
         self.dumps.next_in().or(self.reader.next_in())
     }
 
-    /// The text names a part that may not be read.
+    /// Also returns a part that may not be read.
     pub(super) fn read(
         &mut self,
         path: &Path,
         filter: &Filter,
         budget: Budget,
         now: Timestamp,
-    ) -> Result<(Reading, Option<String>), Failure> {
+    ) -> Result<(Reading, Option<Closed>), Failure> {
         let zone = TimeZone::system();
         let (mut entries, mut others, mut is_excerpt) = (Vec::new(), Vec::new(), false);
         let left_out = walk(path, false, budget, |entry, metadata| {
@@ -120,10 +128,12 @@ impl Folder {
             )
         });
         let mut dumps = whole(dumps);
-        self.reader.check(path, &mut dumps, now)?;
+        let skipped = self.reader.check(path, &mut dumps, now)?;
         let mut reading = self.dumps.reading_of_whole(dumps, now);
         reading.may_open = self.may_open(&folders, now);
         reading.notes.extend(nothing.flatten());
+        reading.notes.extend(skipped);
+        reading.earlier_times = Vec::from_iter(folders.iter().filter_map(Entry::earlier_times));
         reading.notes.extend(
             folders
                 .first()
@@ -142,7 +152,7 @@ impl Folder {
             .filter_map(|one| self.contents.get(&one.name));
         let newest = newest.find(|contents| contents.size() != Some(0));
         let in_newest = newest.and_then(|contents| contents.denied.clone());
-        Ok((reading, left_out.denied.or(in_newest)))
+        Ok((reading, left_out.denied.map(Closed::Data).or(in_newest)))
     }
 
     /// Whether the job of the newest folder may still be running, and has opened the one before it

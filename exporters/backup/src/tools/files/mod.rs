@@ -22,6 +22,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{Method, Open, Paths, Source};
+use crate::dumps::ONE_RUN;
 use crate::dumps::parse::dated_name::DatedName;
 use crate::model::read_back::Wanted;
 use crate::model::{Backup, Item, Outcome, Reading};
@@ -31,6 +32,7 @@ mod contents;
 mod folder;
 mod mount;
 pub(crate) mod parse;
+mod payload;
 mod read_back;
 mod tree;
 mod unpack;
@@ -38,7 +40,7 @@ mod walk;
 
 use folder::{Filter, Folder};
 use mount::Mount;
-use walk::Budget;
+use walk::{Budget, Closed};
 
 /// What is looked at in one reading.
 const BUDGET: Budget = Budget {
@@ -174,7 +176,9 @@ struct Files {
     folder: Folder,
     mount: Mount,
     /// A part of the folder that may not be read.
-    denied: Option<String>,
+    denied: Option<Closed>,
+    /// When a tree was last seen with nothing closed, in seconds since 1970.
+    last_open: Option<i64>,
     /// What a folder held when it was last read, when that was, and how long it took.
     last: Option<(Reading, gjallarhorn_service::Timestamp, Duration)>,
 }
@@ -208,10 +212,16 @@ impl Source for Files {
         let free_bytes =
             disk.and_then(|disk| disk.blocks_available().checked_mul(disk.fragment_size()));
 
-        let denied = self
-            .denied
-            .as_ref()
-            .map(|part| format!("{part}; {}", permissions::for_listing(path)));
+        let denied = self.denied.as_ref().map(|closed| match closed {
+            Closed::Data(part) => format!("{part}; {}", permissions::for_listing(path)),
+            Closed::Settings(part) => format!("{part}; {}", permissions::for_listing_all(path)),
+        });
+        // rsync closes a mirror while it runs, and its job may open it at its end.
+        if self.config.kind == Kind::Tree {
+            let now = now.as_second();
+            self.last_open = denied.is_none().then_some(now).or(self.last_open);
+            reading.may_open = self.last_open.is_some_and(|open| now - open < ONE_RUN);
+        }
         Ok(Reading {
             free_bytes,
             denied,
@@ -281,6 +291,7 @@ impl Files {
             folder,
             mount: Mount::default(),
             denied: None,
+            last_open: None,
             last: None,
         }
     }

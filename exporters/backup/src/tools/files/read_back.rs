@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::modified;
 use super::unpack::{self, End, Format};
-use crate::dumps::parse::file_name::has;
+use crate::dumps::parse::file_name::{has, is_incremental};
 use crate::dumps::{Check, Dump, QUIET};
 use crate::memory::{read_back_file, warn_unless_stored};
 use crate::tools::{Paths, time_limit};
@@ -36,6 +36,8 @@ const AT_FIRST: Duration = time_limit(1);
 const STILL: i64 = 10;
 /// The time until files that are left have their turn.
 const SOON: Duration = Duration::from_secs(60);
+/// So many dumps that are not read are named.
+const MOST_NOTES: usize = 3;
 
 /// What was found, by the name of the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,6 +55,8 @@ struct Found {
     read: i64,
     /// `None` if it was too large.
     is_whole: Option<bool>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_empty: bool,
 }
 
 impl Found {
@@ -62,11 +66,12 @@ impl Found {
 
     fn check(&self, now: Timestamp) -> Check {
         match self.is_whole {
+            Some(true) if self.is_empty => Check::Empty,
             Some(true) => Check::Whole(self.read),
             // Its job may only be waiting for the database.
             Some(false) if (now.as_second() - self.written).abs() < QUIET => Check::Pending,
             Some(false) => Check::Broken,
-            None => Check::None,
+            None => Check::Skipped("it takes too much time or memory"),
         }
     }
 }
@@ -100,7 +105,8 @@ impl Reader {
     }
 
     /// Notes at each dump what is known of its content. They are given oldest first. Of each series
-    /// it reads the newest, and those before it until one is not broken.
+    /// it reads the newest, and those before it until one is neither broken nor empty. Returns why
+    /// some are not read.
     ///
     /// # Errors
     /// The disk does not give the bytes of a file.
@@ -109,7 +115,7 @@ impl Reader {
         folder: &Path,
         dumps: &mut [Dump],
         now: Timestamp,
-    ) -> Result<(), Failure> {
+    ) -> Result<Vec<String>, Failure> {
         let turn = Turn {
             began: Clock::now(),
             is_first: self.memory.is_none(),
@@ -119,21 +125,30 @@ impl Reader {
         let before: Memory = self.memory.take().unwrap_or_else(load);
         let mut memory = before.clone();
 
-        let (mut settled, mut outcome) = (BTreeSet::new(), Ok(()));
+        let (mut settled, mut notes, mut outcome) = (BTreeSet::new(), Vec::new(), Ok(()));
         for dump in dumps.iter_mut().rev().take(NEWEST) {
             let known = memory.dumps.get(dump.name());
             if let Some(found) = known.filter(|found| dump.is_file(found.size, found.written)) {
-                dump.check = found.check(now);
+                dump.set_check(found.check(now));
             } else if !settled.contains(dump.series()) {
                 let path = folder.join(dump.name());
                 match read(&path, dump, turn, &mut memory) {
-                    Ok(check) => dump.check = check,
-                    Err(error) if is_closed_or_gone(&error) => {}
+                    Ok(check) => dump.set_check(check),
+                    Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
+                        dump.set_check(Check::Skipped("it is closed to the exporter"));
+                    }
+                    Err(error) if is_busy_or_gone(&error) => {}
                     Err(error) => outcome = Err(Failure::io("read", &path, error)),
                 }
             }
-            if matches!(dump.check, Check::None | Check::Whole(_)) && !dump.is_empty() {
-                settled.insert(dump.series().to_owned());
+            let is_usable =
+                !matches!(dump.check, Check::Pending | Check::Broken) && !dump.is_empty();
+            if is_usable
+                && settled.insert(dump.series().to_owned())
+                && let Check::Skipped(why) = dump.check
+                && notes.len() < MOST_NOTES
+            {
+                notes.push(format!("{} is not read back: {why}", dump.name()));
             }
         }
         self.is_waiting = dumps.iter().any(|dump| dump.check == Check::Pending);
@@ -147,7 +162,7 @@ impl Reader {
             warn_unless_stored(self.file.store(&memory), "which dumps were read back");
         }
         (self.memory, self.took) = (Some(memory), turn.began.elapsed());
-        outcome
+        outcome.map(|()| notes)
     }
 
     /// When to look again.
@@ -158,13 +173,17 @@ impl Reader {
 
 /// Reads a dump if it is its turn, and remembers what was found.
 fn read(path: &Path, dump: &Dump, turn: Turn, memory: &mut Memory) -> io::Result<Check> {
-    let Some((file, format)) = open(path, dump)? else {
+    let ending = dump.name().rsplit('.').next().unwrap_or_default();
+    if dump.is_empty() || !has(ENDINGS, ending) {
         return Ok(Check::None);
+    }
+    let Some((file, format)) = open(path)? else {
+        return Ok(Check::Skipped("it is encrypted, or neither gzip nor zstd"));
     };
     let metadata = file.metadata()?;
     let (size, written) = (metadata.len(), modified(&metadata).as_second());
     if size > LARGEST {
-        return Ok(Check::None);
+        return Ok(Check::Skipped("it is larger than 8 GiB"));
     }
 
     let (start_within, time) = match turn.is_first {
@@ -180,8 +199,9 @@ fn read(path: &Path, dump: &Dump, turn: Turn, memory: &mut Memory) -> io::Result
         return Ok(Check::None);
     }
 
-    let is_whole = match unpack::to_end(&file, format, time)? {
-        End::Whole => Some(true),
+    let end = unpack::to_end(&file, format, time)?;
+    let is_whole = match end {
+        End::Whole | End::Empty => Some(true),
         End::Broken => Some(false),
         End::OutOfTime if turn.is_first => return Ok(Check::Pending),
         End::OutOfTime | End::Unsupported => None,
@@ -191,6 +211,8 @@ fn read(path: &Path, dump: &Dump, turn: Turn, memory: &mut Memory) -> io::Result
         written,
         read,
         is_whole,
+        // Where nothing has changed, an incremental backup holds nothing.
+        is_empty: end == End::Empty && !is_incremental(dump.name()),
     };
     if !found.is_of(&file.metadata()?) {
         return Ok(Check::Pending);
@@ -199,13 +221,8 @@ fn read(path: &Path, dump: &Dump, turn: Turn, memory: &mut Memory) -> io::Result
     Ok(found.check(turn.now))
 }
 
-/// `None` unless both its name and its first bytes say that it is compressed.
-fn open(path: &Path, dump: &Dump) -> io::Result<Option<(File, Format)>> {
-    let ending = dump.name().rsplit('.').next().unwrap_or_default();
-    if dump.is_empty() || !has(ENDINGS, ending) {
-        return Ok(None);
-    }
-
+/// `None` unless its first bytes say that it is compressed.
+fn open(path: &Path) -> io::Result<Option<(File, Format)>> {
     // Since it was listed, it may have become a link or a pipe.
     let flags = OFlag::O_NOFOLLOW | OFlag::O_NONBLOCK;
     let mut options = OpenOptions::new();
@@ -221,7 +238,7 @@ fn open(path: &Path, dump: &Dump) -> io::Result<Option<(File, Format)>> {
 }
 
 /// A share refuses a file as busy while its writer has it open.
-fn is_closed_or_gone(error: &io::Error) -> bool {
-    use io::ErrorKind::{NotFound, PermissionDenied, ResourceBusy};
-    matches!(error.kind(), PermissionDenied | ResourceBusy | NotFound)
+fn is_busy_or_gone(error: &io::Error) -> bool {
+    use io::ErrorKind::{NotFound, ResourceBusy};
+    matches!(error.kind(), ResourceBusy | NotFound)
 }

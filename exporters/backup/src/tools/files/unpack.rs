@@ -10,6 +10,8 @@ use gjallarhorn_service::Timestamp as Clock;
 use ruzstd::decoding::StreamingDecoder;
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 
+use super::payload::Payload;
+
 const BUFFER: usize = 64 << 10;
 /// zstd keeps so many bytes of content to refer to. Only `--long` and `--ultra` need more.
 const WINDOW: u64 = 8 << 20;
@@ -25,6 +27,8 @@ pub(super) enum Format {
 pub(super) enum End {
     /// At its end, and its checksums are right.
     Whole,
+    /// The same, and it holds nothing.
+    Empty,
     /// It is cut off or damaged.
     Broken,
     /// It needs too much memory, or a dictionary.
@@ -61,35 +65,40 @@ pub(super) fn to_end(file: impl Read, format: Format, time: Duration) -> io::Res
     };
     let limit = source.limit;
     let mut input = BufReader::with_capacity(BUFFER, source);
-    let mut buffer = vec![0; BUFFER];
+    let mut output = Output {
+        buffer: vec![0; BUFFER],
+        payload: Payload::default(),
+        limit,
+    };
 
     let end = match format {
-        Format::Gzip => gzip(&mut input, &mut buffer, limit),
-        Format::Zstd => zstd(&mut input, &mut buffer, limit),
+        Format::Gzip => gzip(&mut input, &mut output),
+        Format::Zstd => zstd(&mut input, &mut output),
     };
 
     match (input.into_inner().error, end) {
         (Some(error), _) => Err(error),
+        (None, Ok(End::Whole)) if output.payload.is_nothing() => Ok(End::Empty),
         (None, Ok(end)) => Ok(end),
         (None, Err(_)) if limit.check().is_err() => Ok(End::OutOfTime),
         (None, Err(_)) => Ok(End::Broken),
     }
 }
 
-fn gzip(input: &mut impl BufRead, buffer: &mut [u8], limit: Limit) -> io::Result<End> {
+fn gzip(input: &mut impl BufRead, output: &mut Output) -> io::Result<End> {
     // gzip ignores other bytes after a stream, such as the zeros with which bsdtar fills a block.
     while input.fill_buf()?.first() == Some(&0x1f) {
-        drain(&mut GzDecoder::new(&mut *input), buffer, limit)?;
+        output.drain(&mut GzDecoder::new(&mut *input))?;
     }
     Ok(End::Whole)
 }
 
-fn zstd(input: &mut impl BufRead, buffer: &mut [u8], limit: Limit) -> io::Result<End> {
+fn zstd(input: &mut impl BufRead, output: &mut Output) -> io::Result<End> {
     // Zeros that fill a block begin no frame.
     while input.fill_buf()?.first().is_some_and(|byte| *byte != 0) {
         match StreamingDecoder::new_with_max_window_size(&mut *input, WINDOW) {
             Ok(mut frame) => {
-                drain(&mut frame, buffer, limit)?;
+                output.drain(&mut frame)?;
                 let stored = frame.decoder.get_checksum_from_data();
                 if stored.is_some() && stored != frame.decoder.get_calculated_checksum() {
                     return Ok(End::Broken);
@@ -100,7 +109,7 @@ fn zstd(input: &mut impl BufRead, buffer: &mut [u8], limit: Limit) -> io::Result
                 ..
             })) => {
                 let mut skipped = input.take(length.into());
-                drain(&mut skipped, buffer, limit)?;
+                io::copy(&mut skipped, &mut io::sink())?;
                 if skipped.limit() > 0 {
                     return Ok(End::Broken);
                 }
@@ -115,11 +124,23 @@ fn zstd(input: &mut impl BufRead, buffer: &mut [u8], limit: Limit) -> io::Result
     Ok(End::Whole)
 }
 
-fn drain(content: &mut impl Read, buffer: &mut [u8], limit: Limit) -> io::Result<()> {
-    while content.read(buffer)? > 0 {
-        limit.check()?;
+/// Takes what is unpacked.
+struct Output {
+    buffer: Vec<u8>,
+    payload: Payload,
+    limit: Limit,
+}
+
+impl Output {
+    fn drain(&mut self, content: &mut impl Read) -> io::Result<()> {
+        loop {
+            match content.read(&mut self.buffer)? {
+                0 => return Ok(()),
+                count => self.payload.add(&self.buffer[..count]),
+            }
+            self.limit.check()?;
+        }
     }
-    Ok(())
 }
 
 /// It is checked for input and for output: a little of one can be very much of the other.

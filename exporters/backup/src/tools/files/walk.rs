@@ -9,6 +9,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use gjallarhorn_service::{Failure, Timestamp};
 
+use crate::stores::permissions::is_settings;
+
 /// How much may be looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Budget {
@@ -23,14 +25,44 @@ pub(super) struct LeftOut {
     pub(super) why: Option<String>,
     /// The last part for which a permission was missing.
     pub(super) denied: Option<String>,
+    /// The last closed folder of keys or settings. It is in neither of the above.
+    pub(super) settings: Option<String>,
+}
+
+/// A part of a copy that must be opened before the copy can be judged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Closed {
+    Data(String),
+    /// And the rest holds nothing.
+    Settings(String),
 }
 
 impl LeftOut {
-    fn add(&mut self, folder: &Path, error: &io::Error) {
-        self.why = Some(format!("{}: {error}", folder.display()));
-        if error.kind() == io::ErrorKind::PermissionDenied {
-            self.denied.clone_from(&self.why);
+    fn add(&mut self, top: &Path, folder: &Path, error: &io::Error) {
+        let why = Some(format!("{}: {error}", folder.display()));
+        if error.kind() != io::ErrorKind::PermissionDenied {
+            self.why = why;
+        } else if folder.strip_prefix(top).is_ok_and(is_settings) {
+            self.settings = why;
+        } else {
+            self.denied.clone_from(&why);
+            self.why = why;
         }
+    }
+
+    /// What must be opened, if the readable files have `size` bytes.
+    pub(super) fn closed(&self, size: u64) -> Option<Closed> {
+        let settings = self.settings.clone().filter(|_| size == 0);
+        let data = self.denied.clone().map(Closed::Data);
+        data.or(settings.map(Closed::Settings))
+    }
+
+    /// Says that the size of a copy lacks some settings.
+    pub(super) fn note(&self) -> Option<String> {
+        let part = self.settings.as_ref()?;
+        Some(format!(
+            "Closed keys and settings are not counted, such as {part}"
+        ))
     }
 }
 
@@ -68,7 +100,7 @@ pub(super) fn walk(
                 continue;
             }
             Err(error) => {
-                left_out.add(&current, &error);
+                left_out.add(folder, &current, &error);
                 continue;
             }
             Ok(entries) => entries,
@@ -93,7 +125,7 @@ pub(super) fn walk(
                 }
                 Ok(Some((entry, metadata))) => visit(&entry, &metadata),
                 Ok(None) => {}
-                Err(error) => left_out.add(&current, &error),
+                Err(error) => left_out.add(folder, &current, &error),
             }
         }
     }

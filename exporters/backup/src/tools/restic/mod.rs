@@ -166,7 +166,7 @@ impl Restic {
         let all = self.snapshots.in_order();
         let chosen: Vec<_> = all
             .iter()
-            .filter(|stored| self.config.wants(&stored.origin))
+            .filter(|stored| self.config.wants(&stored.origin) && !stored.origin.is_recovered())
             .collect();
         let grouped = grouping::group(&chosen, self.config.keys.group_by)?;
 

@@ -69,6 +69,11 @@ pub(super) fn last_start(series: &[&Stored]) -> Option<Timestamp> {
 }
 
 impl Origin {
+    /// Whether `restic recover` made it, of data that had no snapshot. It is no backup of a job.
+    pub(super) fn is_recovered(&self) -> bool {
+        *self.paths == ["/recover"] && self.tags.iter().any(|tag| tag == "recovered")
+    }
+
     pub(super) fn excludes(&self) -> Excludes {
         // `restic rewrite` takes files out, and does not note which.
         Excludes {

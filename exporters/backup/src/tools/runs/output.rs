@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use nix::libc::{O_NOFOLLOW, O_NONBLOCK};
 
 use super::history::History;
-use super::parse::run::Event;
+use super::parse::run::{Event, Reporter, Run};
 use crate::config::Config;
 
 /// So many bytes from the end of a job's output are kept.
@@ -63,7 +63,12 @@ pub fn last_lines(config: &Config, state: &Path) -> String {
             let title = format!("\n{target}: the last lines of its newest {what}");
             let _ = match read(&history.folder().join(&newest.name)) {
                 Ok(output) => write!(text, "{title}\n{}", shown(&output)),
-                Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+                Err(error) if error.kind() == ErrorKind::NotFound => match why_none(&newest.run) {
+                    Some(why) => {
+                        writeln!(text, "\n{target}: its newest {what} left no lines: {why}")
+                    }
+                    None => Ok(()),
+                },
                 Err(error) if error.kind() == ErrorKind::PermissionDenied => {
                     writeln!(text, "{title} are private. Run this with sudo.")
                 }
@@ -72,6 +77,18 @@ pub fn last_lines(config: &Config, state: &Path) -> String {
         }
     }
     text
+}
+
+/// Why a run that did not end well has no lines.
+fn why_none(run: &Run) -> Option<&'static str> {
+    run.end.filter(|end| !end.is_good())?;
+    Some(match run.reporter {
+        Reporter::Wrapper => {
+            "the job wrote nothing to standard error, or that was a terminal. Standard output is \
+             not kept: let the job write its errors with `>&2`."
+        }
+        Reporter::Pings(_) => "the ping had no body.",
+    })
 }
 
 fn read(record: &Path) -> io::Result<Vec<u8>> {
