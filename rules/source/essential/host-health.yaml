@@ -368,7 +368,7 @@ groups:
         removed: |-
           on (job, instance) node_time_seconds
           unless on (job, instance) node_scrape_collector_success{collector="systemd"}
-        tile: "{name} has failed"
+        tile: "{name} fails"
         placeholders: {UNIT: name}
         router:
           kinds: [about_any_program]
@@ -399,7 +399,7 @@ groups:
             Read why: `sudo journalctl -u '{{ $labels.name }}' -n 50`. Then start it: `sudo systemctl start '{{ $labels.name }}'`.
           description: >-
             {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
-            {{- else }}systemd has given up on this unit. It does not start again by itself.{{ end }}
+            {{- else }}It does not run until you or its timer start it again.{{ end }}
           runbook_url: /runbooks/HostUnitFailed
 
       - alert: HostLinkSlow
