@@ -90,7 +90,8 @@ fn page(shared: &Shared, muted: Listing, house: &House, hosts: &[Host]) -> Strin
     problems.extend(house.subjects_problem.clone());
     let unsent = muted.untold().count();
     let groups = shared.engine().firing_groups();
-    let troubles = crate::facts::problems::problems(groups);
+    let mut troubles = crate::facts::problems::problems(groups);
+    crate::facts::order::worst_first(&mut troubles, now);
     let class = match (troubles.as_slice(), problems.as_slice()) {
         _ if unsent > 0 || house.verdict() >= Verdict::Warning => "bad",
         ([], []) if house.verdict() == Verdict::Healthy => "good",

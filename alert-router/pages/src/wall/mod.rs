@@ -3,13 +3,12 @@
 //! [`tiles`] has the queries and makes tiles of their answers, with their `alerts`. [`prometheus`]
 //! asks, `row` has the words of a tile, `sheet` what a tap on it opens, and [`view`] makes the
 //! HTML. The script of the page keeps the clock, replaces the part that changes, and leaves out
-//! details until it fits the screen. `band` says which alert is the worst.
+//! details until it fits the screen.
 //!
 //! `figures`, `basics`, `disks` and `supply` have the numbers of each kind of tile, and `reasons`
 //! finds the words for each alert. The colours are those of [`crate::verdicts`].
 
 mod alerts;
-mod band;
 mod basics;
 mod disks;
 pub(crate) mod figures;
@@ -148,4 +147,4 @@ struct Page<'a> {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

@@ -7,7 +7,6 @@ use askama::Template;
 use gjallarhorn_daemon::time::day_and_time;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
-use super::band;
 use super::basics::COLUMNS;
 use super::reasons::Reasons;
 use super::row::Row;
@@ -17,6 +16,7 @@ use super::supply::Service;
 use super::tiles::{Details, Kind, State, Tile};
 use super::words::name as short;
 use crate::facts::muted::Listing;
+use crate::facts::order;
 use crate::facts::problems::{Problem, facts_about, page_path, problems, without_mark};
 use crate::mute::close;
 use crate::runbooks;
@@ -83,7 +83,7 @@ pub(super) fn render(
     view.tiles
         .retain(|tile| tile.kind != Kind::Alert || !has_problems);
     let mut problems = problems(groups.clone());
-    band::worst_first(&mut problems, view.now);
+    order::worst_first(&mut problems, view.now);
     let reasons = Reasons {
         groups: &groups,
         band: problems.first().map(|worst| &worst.cause.id),

@@ -33,7 +33,7 @@ const LABELS: &[&str] = &[
     "alert_state",
     "serial",
 ];
-pub(super) const NOW: Timestamp = Timestamp::from_secs(1_790_000_000);
+pub(crate) const NOW: Timestamp = Timestamp::from_secs(1_790_000_000);
 
 /// Responses as Prometheus gives them: the named series, and these alerts. The suite has the tests
 /// of the verdicts themselves.
@@ -127,7 +127,7 @@ fn details(responses: &[Vec<Series>]) -> Details {
     read(responses.to_vec()).1
 }
 
-pub(super) fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
+pub(crate) fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
     FiringGroup {
         id: GroupId(format!("{number:016x}")),
         severity,

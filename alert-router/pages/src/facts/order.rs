@@ -1,4 +1,4 @@
-//! Which problem has the band, and in which order the others follow.
+//! The order of the problems on the status page and on the wall, where the first has the band.
 
 use std::cmp::Reverse;
 
@@ -45,7 +45,7 @@ const UPKEEP: &str = "zfs_pool_last_scrub";
 
 /// The worst first. Among equal severities, what is muted comes last, and what risks data first.
 /// Otherwise the order stays.
-pub(super) fn worst_first(problems: &mut [Problem], now: Timestamp) {
+pub(crate) fn worst_first(problems: &mut [Problem], now: Timestamp) {
     problems.sort_by_cached_key(|problem| {
         let cause = &problem.cause;
         (
@@ -89,9 +89,9 @@ fn risk(group: &FiringGroup) -> usize {
 mod tests {
     use gjallarhorn_engine::Severity;
 
-    use super::super::tests::{NOW, alert};
     use super::*;
     use crate::facts::problems::problems;
+    use crate::wall::tests::{NOW, alert};
 
     #[test]
     fn what_risks_data_comes_first_and_what_is_muted_last() {
