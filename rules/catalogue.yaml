@@ -1716,7 +1716,7 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
-    tile: '{name} has failed'
+    tile: '{name} fails'
     placeholders:
       UNIT: name
     host_data: host_units_failed or node_systemd_unit_state{state="failed"}

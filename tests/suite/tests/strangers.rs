@@ -58,6 +58,7 @@ const ROUTER: [Row; 30] = [
     ("GET", "/history", "", Status(200)),
     ("GET", "/preview", "", Status(200)),
     ("GET", "/runbooks", "/ZfsPoolDegraded", Status(200)),
+    ("GET", "/manual", "/docs/etcd.md", Status(200)),
     ("GET", "/v1/ledger", "", Status(200)),
     ("GET", "/metrics", "", Status(200)),
     ("GET", "/-/healthy", "", Status(200)),

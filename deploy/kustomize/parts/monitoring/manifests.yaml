@@ -1119,6 +1119,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
           runbook_url: /runbooks/UpgradeUnfinished
+          subjects: |-
+            {{range
+            $at, $one:=query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}
           summary: |-
             {{$labels.cluster}}: upgrade is unfinished{{with
             query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
@@ -1140,6 +1143,8 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: version skew alert cleared'
           runbook_url: /runbooks/VersionSkewUnsupported
+          subjects: '{{range $at, $one:=query (printf `group by(node)(quorum_kubernetes_version_supported{cluster=%q}==0)`
+            $labels.cluster)|sortByLabel "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}'
           summary: |-
             {{$labels.cluster}}: Kubernetes does not support {{with
             query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node"}}1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
@@ -1208,6 +1213,8 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: swap alert cleared'
           runbook_url: /runbooks/NodeSwapOn
+          subjects: '{{range $at, $one:=query (printf `node_conformity_swap_size_bytes{instance=%q}`
+            $labels.instance)|sortByLabel "device"}}{{if $at}} {{end}}{{.Labels.device}}{{end}}'
           summary: |-
             {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: {{if
             $value}}swap is off only until the next boot. Remove what turns it on{{else}}swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}}){{end}}
@@ -1292,6 +1299,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: 'machine-id: {{$labels.machine_id_hash}}, duplicate alert cleared'
           runbook_url: /runbooks/NodeMachineIdDuplicate
+          subjects: '{{range $at, $one:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})`
+            $labels.machine_id_hash)|sortByLabel "instance"}}{{if $at}} {{end}}{{stripPort
+            .Labels.instance}}{{end}}'
           summary: |-
             {{$twins:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance"}}{{range
             $i, $twin:=$twins}}{{if $i}}+{{end}}{{stripPort $twin.Labels.instance}}{{end}}: {{$value}} hosts have the same machine-id. Give each its own
@@ -1358,6 +1368,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
           runbook_url: /runbooks/EtcdAlarm
+          subjects: '{{if ne $labels.alarm "NOSPACE"}}{{range $at, $one:=query (printf `group
+            by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel
+            "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}{{end}}'
           summary: |-
             {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: etcd accepts no writes, {{if
             eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
@@ -1477,6 +1490,9 @@ spec:
           action: |-
             On {{$labels.node}}: {{if
             query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address}}.{{end}}{{end}}
+          address: |-
+            {{if
+            not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{end}}{{end}}
           condition: max by (node) (quorum_peer_up) == 0
           description: A member without a vote is not responding. It cannot take the place
             of a voter that fails.
@@ -2556,6 +2572,8 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: full disk alert cleared'
           runbook_url: /runbooks/HostDiskFull
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
             printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}} is {{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, only {{printf "%.1f" $value}} GiB left. Delete files before programs fail
@@ -2581,6 +2599,8 @@ spec:
             {{range
             printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
           runbook_url: /runbooks/HostDiskFilling
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
             printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
@@ -2605,6 +2625,8 @@ spec:
             {{range
             printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
           runbook_url: /runbooks/HostInodesLow
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
             printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
@@ -2697,6 +2719,8 @@ spec:
             {{range
             printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}}, errors alert cleared
           runbook_url: /runbooks/DiskErrors
+          subjects: '{{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
             printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
@@ -3155,6 +3179,10 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
+          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
           over: |-
             {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
             query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, failing disk alert cleared
@@ -3201,6 +3229,10 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
+          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
           over: |-
             {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
             query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared
@@ -3270,6 +3302,10 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
+          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
           over: |-
             {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
             query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, wear alert cleared
@@ -4516,6 +4552,9 @@ spec:
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}incomplete backup alert cleared'
           runbook_url: /runbooks/BackupIncomplete
+          subjects: '{{range $at, $one:=query (printf `backup_part_failed{instance=%q,target=%q,item=%q}`
+            $labels.instance $labels.target $labels.item)|sortByLabel "part"}}{{if $at}}
+            {{end}}{{.Labels.part}}{{end}}'
           summary: |-
             {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if
             lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end}}{{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup {{with $labels.item}}of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{else}}on {{stripPort $labels.instance}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q}>0` $labels.instance $labels.target $labels.item)}} (exit code {{.Value}}){{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}{{end}}
@@ -5002,6 +5041,8 @@ spec:
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, locked dataset alert
             cleared'
           runbook_url: /runbooks/ZfsDatasetLocked
+          subjects: '{{range $at, $one:=query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}`
+            $labels.instance $labels.pool)|sortByLabel "dataset"}}{{if $at}} {{end}}{{.Labels.dataset}}{{end}}'
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool}}{{with
             query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
@@ -5025,6 +5066,8 @@ spec:
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, unmounted dataset
             alert cleared'
           runbook_url: /runbooks/ZfsDatasetUnmounted
+          subjects: '{{range $at, $one:=query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}`
+            $labels.instance $labels.pool)|sortByLabel "dataset"}}{{if $at}} {{end}}{{.Labels.dataset}}{{end}}'
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool}}{{with
             query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
@@ -5089,6 +5132,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskLagging",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}
+          new_device: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}},
             latency alert cleared'
           runbook_url: /runbooks/ZfsDiskLagging
@@ -5220,6 +5269,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: |-
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{if match "replace|spared|online|import" $step}}{{range $first}}{{.Labels.guid}}{{end}}{{end}}
+          new_device: |-
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{if match "replace|spared|online|import" $step}}{{range $first}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}{{end}}
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, lost redundancy
             alert cleared'
           runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -5246,6 +5301,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: |-
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{if match "replace|spared|online|import" $step}}{{range $first}}{{.Labels.guid}}{{end}}{{end}}
+          new_device: |-
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{if match "replace|spared|online|import" $step}}{{range $first}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}{{end}}
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, DEGRADED alert cleared'
           runbook_url: /runbooks/ZfsPoolDegraded
           subjects: |-
@@ -5317,6 +5378,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p))}}{{range $info}}{{.Labels.guid}}{{end}}{{end}}
+          new_device: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p))}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}{{end}}
           over: |-
             {{range
             printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
@@ -5363,6 +5430,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{.Labels.guid}}{{end}}
+          new_device: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
           over: |-
             {{range
             printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
@@ -5388,6 +5461,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          guid: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{.Labels.guid}}{{end}}
+          new_device: |-
+            {{range
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
           over: |-
             {{range
             printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
