@@ -75,13 +75,9 @@ impl Changes {
 
     /// Whether an alert began to fire or ended.
     pub(super) fn alert_state(&self) -> bool {
-        [
-            Change::Fired,
-            Change::Refired,
-            Change::Resolved,
-        ]
-        .iter()
-        .any(|change| self.alerts.contains_key(change))
+        [Change::Fired, Change::Refired, Change::Resolved]
+            .iter()
+            .any(|change| self.alerts.contains_key(change))
     }
 
     /// Adds the changes to the timeline.

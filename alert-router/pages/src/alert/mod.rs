@@ -213,12 +213,9 @@ impl AlertPages {
             query,
             now: shared.clock.now(),
         };
-        let html = self.secrets.scrub(&frame(
-            page.title(),
-            PATH,
-            None,
-            &page.to_string(),
-        ));
+        let html = self
+            .secrets
+            .scrub(&frame(page.title(), PATH, None, &page.to_string()));
         crate::with_policy(status, html, POLICY)
     }
 

@@ -229,10 +229,7 @@ fn the_history_filters_and_an_earlier_episode_keeps_its_page() {
         "{page}"
     );
     let page = router.ask("GET", "/history", "").1;
-    assert!(
-        page.contains("aria-label=\"critical: 30\""),
-        "{page}"
-    );
+    assert!(page.contains("aria-label=\"critical: 30\""), "{page}");
 
     let page = router
         .ask("GET", &links(&router, "/history?state=ended")[0], "")

@@ -546,10 +546,9 @@ fn an_alert_is_published_on_an_ntfy_topic() {
 fn runbooks_are_served_and_messages_lead_there() {
     let router = Router::with_token("external_url: http://pi.lan:19193/\n");
     assert!(
-        router
-            .ask("GET", "/runbooks", "")
-            .1
-            .contains("/runbooks/ZfsPoolDegraded\"><b>ZfsPoolDegraded</b><br>The pool still serves")
+        router.ask("GET", "/runbooks", "").1.contains(
+            "/runbooks/ZfsPoolDegraded\"><b>ZfsPoolDegraded</b><br>The pool still serves"
+        )
     );
     let (status, page) = router.ask("GET", "/runbooks/HaNotEnabled", "");
     assert!(

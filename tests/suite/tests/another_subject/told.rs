@@ -118,9 +118,7 @@ fn hosts_that_return_one_by_one_do_not_ring_and_the_end_names_none() -> Result<(
             assert_rings(&ringing(&messages), &[(13, "5 hosts")]);
             let mut ends = messages.iter().filter(|one| one.line.starts_with('✅'));
             assert!(ends.clone().count() > 0);
-            assert!(
-                ends.all(|one| one.second > 31 * 60 && one.line.contains("several hosts"))
-            );
+            assert!(ends.all(|one| one.second > 31 * 60 && one.line.contains("several hosts")));
         }
     }
     Ok(())
