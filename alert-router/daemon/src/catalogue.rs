@@ -1,4 +1,5 @@
-//! The alerts of this release. The pages show them as it says, and the installer sets their numbers.
+//! The alerts of this release. The pages show them as it says, and the installer sets their
+//! numbers.
 
 use std::sync::LazyLock;
 

@@ -148,8 +148,8 @@ fn none() -> String {
 pub struct Ask {
     /// PromQL with `@`.
     pub expr: String,
-    /// The kind whose verdict `expr` gives. Its words are those of the tile, or of the table's first
-    /// column, and it says itself what has no data.
+    /// The kind whose verdict `expr` gives. Its words are those of the tile, or of the table's
+    /// first column, and it says itself what has no data.
     pub(super) verdict: Option<String>,
     /// The legend of a series, with labels in `{{}}`.
     #[serde(default)]

@@ -1,7 +1,8 @@
 //! Makes one query for each kind of thing in `dashboards/source/verdicts.yml`.
 //!
-//! Its value is a code: the rank of the worst finding, plus what the term `alarms` adds for the worst
-//! alert. The dashboards and the router get the same queries, and the same meaning of each code.
+//! Its value is a code: the rank of the worst finding, plus what the term `alarms` adds for the
+//! worst alert. The dashboards and the router get the same queries, and the same meaning of each
+//! code.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

@@ -1,8 +1,8 @@
 //! The alerts that Prometheus has, as the reasons on the tiles.
 //!
 //! `ALERTS` lists those that fire, and the pending ones of other projects and of the plain rules.
-//! Our rules keep an alert firing while its data is missing, and record the state of each fault, also
-//! of one that does not fire yet.
+//! Our rules keep an alert firing while its data is missing, and record the state of each fault,
+//! also of one that does not fire yet.
 
 use std::collections::BTreeMap;
 

@@ -49,7 +49,8 @@ timer anna 'User=anna\nEnvironment=RESTIC_PASSWORD=planted\nExecStart=/usr/bin/r
 systemctl daemon-reload; systemctl -q enable --now gjallarhorn-exporter
 "#;
 
-/// A job: its target, its line in the crontab or its unit, what breaks it, and words of the message.
+/// A job: its target, its line in the crontab or its unit, what breaks it, and words of the
+/// message.
 const EIGHT: [(&str, &str, &str, &str); 8] = [
     ("photos", "1", "rm -r /srv/photos", "(exit code 23)"),
     (
