@@ -7,6 +7,7 @@ use anyhow::{Context, Result};
 use gjallarhorn_rig::chain::{Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::wait::DEFAULT_TIMEOUT;
+use gjallarhorn_suite::tree;
 use serde_json::{Value, json};
 
 /// 64 MiB, less what the code of a release takes.
@@ -44,7 +45,7 @@ fn post(router: &Router, body: &[u8]) -> u16 {
 }
 
 fn status_kib(pid: u32, name: &str) -> Option<u64> {
-    let status = std::fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
+    let status = tree::read(format!("/proc/{pid}/status").as_ref()).ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix(name))?;
     line.split_whitespace().next()?.parse().ok()
 }

@@ -52,7 +52,7 @@ const EXPORTER: [Row; 14] = [
     ("POST", "/-/reload", "", Status(403)),
 ];
 
-const ROUTER: [Row; 30] = [
+const ROUTER: [Row; 31] = [
     ("GET", "/", "", Status(200)),
     ("GET", "/wall", "", Status(200)),
     ("GET", "/history", "", Status(200)),

@@ -433,7 +433,7 @@ proptest! {
         responses in vec(vec((btree_map(select(LABELS), "(?s)[<>\"'&:x]{0,9}|.{0,99}", 0..6), any::<f64>()), 0..9), 9),
     ) {
         let names = ["Pool verdict", "Backup verdict", "Host verdict", "Cluster verdict", "Used", "DueIn", "Nodes", "Voter", ""];
-        let named = |(name, all): (&str, Vec<(BTreeMap<&str, String>, f64)>)| {
+        let named = |(name, all): (&str, Vec<(BTreeMap<_, _>, f64)>)| {
             Vec::from_iter(all.into_iter().map(|(mut labels, value)| {
                 labels.insert("number", name.to_owned());
                 series(&json!(labels), &value.to_string())
