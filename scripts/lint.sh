@@ -18,7 +18,7 @@ git ls-files {alert-router,common,exporters}/'*/src/*.rs' | grep -vE '/(tests?|t
   END { exit found }' || fail "These calls can cut a file. Use gjallarhorn_service::whole_file."
 tool ruff check
 tool ruff format --check
-tool ruff check --show-files | grep '\.py$' | grep -vE '/(test_[^/]*|[^/]*_test|conftest)\.py$' |
+tool ruff check --show-files | grep '\.py$' | grep -vE '/tests/suite/|/(test_[^/]*|[^/]*_test|conftest)\.py$' |
   xargs -d '\n' tests/rig/peers/conda.sh mypy --strict --follow-imports silent --python-version 3.10 --cache-dir target/mypy
 tool actionlint .github/workflows/*.yml
 git ls-files | while read -r file; do

@@ -157,6 +157,8 @@ pub fn inside_template(template: &str) -> Vec<String> {
         if let Some(text) = rest[1..].split(quote).next() {
             found.push(
                 text.replace("{%s", "{job=%q")
+                    .replace("%[1]", "%")
+                    .replace("%[2]", "%")
                     .replace("%q", "\"x\"")
                     .replace("%s", "x")
                     .replace("%d", "1")

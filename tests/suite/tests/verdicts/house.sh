@@ -12,7 +12,7 @@ own=tests/suite/tests/verdicts
 # The UPS and the websites of the house, with the faults that have a file in this folder.
 services() {
   mkdir -p "$state/faults"
-  start services "$own/services.py" "$here" "$state/faults"
+  start services "$own/services_with_faults.py" "$here" "$state/faults"
   ready services "$here:19080" /
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env -S python3 -B
-"""services.py ADDRESS FOLDER: the UPS and the websites of the house. A file in FOLDER gives the power or a website a fault."""
+"""With ADDRESS FOLDER: the UPS and the websites of the house. A file in FOLDER gives the power or a website a fault."""
 
 import runpy
 import sys
