@@ -2,8 +2,8 @@
 //! a reload.
 //!
 //! The event loop must not read files, so another thread calls [`Secrets::refresh`]. If a file
-//! cannot be read, the last secret stays valid, because a file that is replaced may be missing for
-//! a moment.
+//! cannot be read or its content has the wrong [`Shape`], the last secret stays valid, because a
+//! file that is replaced may be missing or half written for a moment.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -16,6 +16,9 @@ use gjallarhorn_service::{bounded, lock};
 
 /// The largest certificate file.
 const PEM_BYTES: usize = 256 * 1024;
+
+/// What a secret must look like. The error says so, and does not repeat the secret.
+pub type Shape = fn(&Secret) -> Result<(), String>;
 
 /// What it takes to connect to the targets, read before the event loop starts.
 #[derive(Clone, Debug, Default)]
@@ -43,11 +46,15 @@ impl Credentials {
         })
     }
 
-    /// Reads those that can be read.
-    pub(crate) fn read_available(secrets: &[&SecretFile], certificates: &[&Path]) -> Self {
+    /// Reads those that can be used.
+    pub(crate) fn read_available(
+        secrets: &[&SecretFile],
+        shapes: &[(SecretFile, Shape)],
+        certificates: &[&Path],
+    ) -> Self {
         let available = Credentials::read(&[], certificates).unwrap_or_default();
         for place in secrets {
-            if let Ok(secret) = place.read(&environment) {
+            if let Some(secret) = read_usable(place, shapes, &environment) {
                 available.secrets.hold(place, secret);
             }
         }
@@ -118,15 +125,21 @@ impl Secrets {
         lock(&self.held).insert(key(place), (place.clone(), secret));
     }
 
-    /// Reads all files again; how many secrets have changed. Blocks.
-    pub fn refresh(&self, environment: Environment<'_>) -> usize {
+    /// Reads all files again. Returns how many secrets have changed, and the files that cannot be
+    /// used. Blocks.
+    pub(crate) fn refresh(
+        &self,
+        shapes: &[(SecretFile, Shape)],
+        environment: Environment<'_>,
+    ) -> (usize, Vec<SecretFile>) {
         let places: Vec<SecretFile> = lock(&self.held)
             .values()
             .map(|(place, _)| place.clone())
             .collect();
-        let mut changed = 0;
+        let (mut changed, mut unusable) = (0, Vec::new());
         for place in places {
-            let Ok(secret) = place.read(environment) else {
+            let Some(secret) = read_usable(&place, shapes, environment) else {
+                unusable.push(place);
                 continue;
             };
             let mut held = lock(&self.held);
@@ -135,7 +148,7 @@ impl Secrets {
                 changed += 1;
             }
         }
-        changed
+        (changed, unusable)
     }
 
     /// `text` with every secret replaced, for ledger, logs and pages.
@@ -145,6 +158,17 @@ impl Secrets {
         let secrets: Vec<&Secret> = held.values().map(|(_, secret)| secret).collect();
         scrub(text, &secrets)
     }
+}
+
+fn read_usable(
+    place: &SecretFile,
+    shapes: &[(SecretFile, Shape)],
+    environment: Environment<'_>,
+) -> Option<Secret> {
+    let secret = place.read(environment).ok()?;
+    let mut own = shapes.iter().filter(|(file, _)| file == place);
+    own.all(|(_, shape)| shape(&secret).is_ok())
+        .then_some(secret)
 }
 
 /// Where a secret stands is no secret; its own `Debug` shows the place.
@@ -168,9 +192,9 @@ mod tests {
         let place = SecretFile::new(path.display().to_string());
         let secrets = Secrets::open([&place].into_iter(), &nothing).expect("opens");
         std::fs::write(&path, "new\n").expect("writes");
-        assert_eq!(secrets.refresh(&nothing), 1);
+        assert_eq!(secrets.refresh(&[], &nothing), (1, vec![]));
         std::fs::remove_file(&path).expect("removes");
-        assert_eq!(secrets.refresh(&nothing), 0);
+        assert_eq!(secrets.refresh(&[], &nothing), (0, vec![place.clone()]));
         assert_eq!(secrets.get(&place).expect("held").reveal(), "new");
         assert_eq!(secrets.scrub("a new day"), "a *** day");
         assert!(!format!("{secrets:?}").contains("new"));

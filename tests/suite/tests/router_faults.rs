@@ -6,6 +6,7 @@
 )]
 
 use std::fs;
+use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_daemon::time::rfc3339;
@@ -288,7 +289,7 @@ fn another_secret_does_not_end_the_alert_about_a_deleted_webhook() -> Result<()>
     let scene = Scene::start()?;
     scene.phone.delete_webhook();
     scene.lose_disk()?;
-    scene.mails("phone takes no more messages")?;
+    scene.mails("phone takes no messages")?;
     let tries = scene.phone.requests().len();
     fs::write(
         scene.router.token_file(),
@@ -300,7 +301,7 @@ fn another_secret_does_not_end_the_alert_about_a_deleted_webhook() -> Result<()>
     })?;
     let history = scene.run("history")?;
     ensure!(
-        history.matches("takes no more messages").count() == 1,
+        history.matches("takes no messages").count() == 1,
         "{history}"
     );
     let mails = scene.mail.mailbox();
@@ -437,4 +438,51 @@ fn with_the_values_of_the_stack_alertmanager_says_that_the_router_is_down() -> R
         alertmanager.log()
     );
     Ok(())
+}
+
+#[test]
+fn a_secret_of_the_wrong_shape_is_like_a_missing_one_at_a_start() -> Result<()> {
+    let mut scene = Scene::start()?;
+    scene.router.kill()?;
+    fs::write(scene.router.config().with_file_name("webhook"), "oops")?;
+    scene.router.start()?;
+    scene.mails("cannot read the secret of phone")?;
+    ensure!(scene.failure("reload")?.contains("not a webhook's address"));
+
+    // As the only target, it could tell nobody.
+    let phone = Peer::start(Limits::documented())?;
+    let mut router = Router::prepare(&Wiring::default().to_discord(&phone))?;
+    router.start()?;
+    router.kill()?;
+    fs::write(router.config().with_file_name("webhook"), "oops")?;
+    let ended = router.program("serve")?.run(DEFAULT_TIMEOUT).err();
+    let said = format!("{:#}", ended.context("it has started")?);
+    ensure!(said.contains("not a webhook's address"), "{said}");
+    Ok(())
+}
+
+#[test]
+fn a_secret_that_is_spoilt_under_a_running_router_rings_with_the_last_good_one() -> Result<()> {
+    let scene = Scene::start()?;
+    let secret = scene.router.config().with_file_name("webhook");
+    let good = fs::read(&secret)?;
+    let shown = |mark: char, text: &str| {
+        let is_it = |message: &Message| {
+            message.content().starts_with(mark) && message.content().contains(text)
+        };
+        // The router looks at its secrets every 30 seconds, and forgives one look.
+        scene
+            .phone
+            .wait_for_message(text, Duration::from_secs(90), is_it)
+    };
+
+    fs::write(&secret, "oops")?;
+    shown('🔴', "cannot use the secret of phone")?;
+    scene.failure("status")?;
+    scene.lose_disk()?;
+    scene.shows('🔴', "pool tank")?;
+
+    fs::write(&secret, good)?;
+    shown('✅', "runs with its configuration")?;
+    scene.run("status").map(drop)
 }

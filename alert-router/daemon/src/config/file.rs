@@ -15,7 +15,7 @@ use super::{
     Timing,
 };
 use crate::names::{is_this_machine, local_address};
-use crate::secrets::Credentials;
+use crate::secrets::{Credentials, Shape};
 use crate::targets::discord::Discord;
 use crate::targets::mail::Mail;
 use crate::targets::ntfy::Ntfy;
@@ -163,6 +163,12 @@ impl Config {
     /// Reads all those secrets and certificates. Blocks.
     pub fn credentials(&self) -> Result<Credentials, Failure> {
         Credentials::read(&self.secret_files(), &self.certificate_files())
+    }
+
+    /// What the secrets of the targets must look like.
+    pub(crate) fn shapes(&self) -> Vec<(SecretFile, Shape)> {
+        let shapes = self.sections().into_iter().flat_map(Section::shapes);
+        shapes.map(|(file, shape)| (file.clone(), shape)).collect()
     }
 
     /// The files with the secrets of one target.

@@ -175,6 +175,7 @@ async fn watch(daemon: &Daemon<'_>, endpoint: &Arc<WebhookEndpoint>) -> Result<J
 
     heartbeat::spawn(config, shared.clone(), credentials, &mut tasks)?;
     secrets::start(
+        config,
         credentials.secrets.clone(),
         shared.clone(),
         events.clone(),

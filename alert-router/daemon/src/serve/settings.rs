@@ -152,7 +152,8 @@ impl Loader {
         let last = last_good::load(&self.source)?;
         let mut certificates = last.config.certificate_files();
         certificates.retain(|path| is_certificate(path));
-        let credentials = Credentials::read_available(&last.config.secret_files(), &certificates);
+        let (secrets, shapes) = (last.config.secret_files(), last.config.shapes());
+        let credentials = Credentials::read_available(&secrets, &shapes, &certificates);
 
         // Without a target, nobody would hear of the fault. But a file that never had one, and that
         // only a newer check refuses, loses nothing.
@@ -245,6 +246,11 @@ fn has_usable_target(config: &Config, credentials: &Credentials) -> bool {
 
 fn all_credentials(config: &Config) -> Result<Credentials> {
     let credentials = config.credentials()?;
+    for (file, shape) in config.shapes() {
+        if let Some(secret) = credentials.secrets.get(&file) {
+            shape(&secret).map_err(|why| anyhow!("{file}: {why}"))?;
+        }
+    }
     for path in config.certificate_files() {
         try_certificate(credentials.certificate(Some(path)))
             .with_context(|| path.display().to_string())?;

@@ -12,7 +12,7 @@ use gjallarhorn_engine::{
 use gjallarhorn_service::secret::SecretFile;
 
 use crate::event_loop::EventSender;
-use crate::secrets::Credentials;
+use crate::secrets::{Credentials, Shape};
 use crate::worker::Workers;
 
 /// A future whose type is not named.
@@ -43,6 +43,11 @@ pub trait Section {
     /// Those of the target `name`.
     fn secret_files_of(&self, _name: &str) -> Vec<&SecretFile> {
         self.secret_files()
+    }
+
+    /// Those whose content must have a certain shape.
+    fn shapes(&self) -> Vec<(&SecretFile, Shape)> {
+        Vec::new()
     }
 
     /// The files with additional root certificates.
@@ -144,6 +149,9 @@ pub(super) trait Named: Sized {
     /// The files with its secrets.
     fn secrets(&self) -> Vec<&SecretFile>;
 
+    /// The one whose content must have a certain shape.
+    fn shape(&self) -> Option<(&SecretFile, Shape)>;
+
     /// The file with an additional root certificate.
     fn certificate(&self) -> Option<&Path>;
 
@@ -176,6 +184,10 @@ impl<T: Named> Section for BTreeMap<String, T> {
 
     fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
         self.get(name).map(T::secrets).unwrap_or_default()
+    }
+
+    fn shapes(&self) -> Vec<(&SecretFile, Shape)> {
+        self.values().filter_map(T::shape).collect()
     }
 
     fn certificate_files(&self) -> Vec<&Path> {

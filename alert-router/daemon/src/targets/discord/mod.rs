@@ -29,7 +29,7 @@ use serde::Deserialize;
 
 use super::TestMessage;
 use super::section::Named;
-use crate::secrets::Credentials;
+use crate::secrets::{Credentials, Shape};
 use crate::worker::Workers;
 use request::{Body, exchange};
 use webhook_url::WebhookUrl;
@@ -91,6 +91,13 @@ impl Named for Discord {
 
     fn secrets(&self) -> Vec<&SecretFile> {
         vec![&self.webhook_url_file]
+    }
+
+    fn shape(&self) -> Option<(&SecretFile, Shape)> {
+        Some((&self.webhook_url_file, |secret| {
+            let url = WebhookUrl::parse(secret, None);
+            url.map(drop).map_err(|error| error.to_string())
+        }))
     }
 
     fn certificate(&self) -> Option<&Path> {

@@ -26,7 +26,7 @@ use super::TestMessage;
 use super::chat::{self, Rate, Service};
 use super::form::File;
 use super::section::{Named, delivered};
-use crate::secrets::{Credentials, Secrets};
+use crate::secrets::{Credentials, Secrets, Shape};
 use crate::text::shown;
 use crate::worker::{Posted, Workers};
 
@@ -79,6 +79,12 @@ impl Named for Ntfy {
             .collect()
     }
 
+    fn shape(&self) -> Option<(&SecretFile, Shape)> {
+        Some((&self.topic_url_file, |secret| {
+            split(secret.reveal()).map(drop).ok_or(NO_TOPIC.to_owned())
+        }))
+    }
+
     fn certificate(&self) -> Option<&Path> {
         self.extra_root_file.as_deref()
     }
@@ -95,6 +101,8 @@ impl Named for Ntfy {
         delivered(self.topic(credentials)?.send(&test.push()).await)
     }
 }
+
+const NO_TOPIC: &str = "not the URL of an ntfy topic, which looks like https://ntfy.sh/TOPIC. A topic has only letters, digits, `-` and `_`";
 
 impl Ntfy {
     fn topic(&self, credentials: &Credentials) -> Result<Topic> {
@@ -228,9 +236,7 @@ impl Topic {
             .secrets
             .get(file)
             .with_context(|| format!("{} was not read", file.shown()))?;
-        split(url.reveal()).with_context(|| {
-            format!("{file}: not the URL of an ntfy topic, which looks like https://ntfy.sh/TOPIC. A topic has only letters, digits, `-` and `_`")
-        })
+        split(url.reveal()).with_context(|| format!("{file}: {NO_TOPIC}"))
     }
 
     fn unusable(&self, error: anyhow::Error) -> Outcome {

@@ -17,7 +17,7 @@ use gjallarhorn_service::secret::SecretFile;
 
 use super::section::Named;
 use super::{TestMessage, chat};
-use crate::secrets::Credentials;
+use crate::secrets::{Credentials, Shape};
 use crate::worker::Workers;
 pub use config::Slack;
 pub use mention::Mention;
@@ -48,6 +48,13 @@ impl Named for Slack {
             .iter()
             .chain(&self.webhook_url_file)
             .collect()
+    }
+
+    fn shape(&self) -> Option<(&SecretFile, Shape)> {
+        match &self.webhook_url_file {
+            Some(file) => Some((file, transport::url_shape)),
+            None => Some((self.bot_token_file.as_ref()?, transport::token_shape)),
+        }
     }
 
     fn certificate(&self) -> Option<&Path> {

@@ -14,7 +14,7 @@ use url::form_urlencoded::Serializer;
 use super::config::Slack;
 use super::layout;
 use super::response::{self, MessageId};
-use crate::secrets::{Credentials, Secrets};
+use crate::secrets::{Credentials, Secrets, Shape};
 use crate::targets::chat::{self, Rate, Service};
 use crate::targets::form::File;
 use crate::text::shown;
@@ -185,11 +185,7 @@ impl Channel {
     }
 
     async fn hook(&self, file: &SecretFile, payload: &Value) -> Result<Response, Outcome> {
-        let url = self.secret(
-            file,
-            "http",
-            "the URL of a webhook, such as https://hooks.slack.com/services/…",
-        )?;
+        let url = self.secret(file, url_shape)?;
         chat::post(
             &self.client,
             "Slack",
@@ -216,7 +212,7 @@ impl Channel {
         let file = self.config.bot_token_file.as_ref().ok_or(Outcome::Gone {
             reason: "no bot token".into(),
         })?;
-        let token = self.secret(file, "xox", "a token of Slack, which begins with xoxb-")?;
+        let token = self.secret(file, token_shape)?;
         let headers = [
             ("content-type", content_type),
             ("authorization", &format!("Bearer {}", token.reveal())),
@@ -231,16 +227,28 @@ impl Channel {
         .await
     }
 
-    /// The secret as it is now, if it begins with `start`.
-    fn secret(&self, file: &SecretFile, start: &str, what: &str) -> Result<Secret, Outcome> {
-        let secret = self
-            .secrets
-            .get(file)
-            .filter(|secret| secret.reveal().starts_with(start));
-        secret.ok_or_else(|| Outcome::Gone {
-            reason: format!("{file}: not {what}"),
-        })
+    /// The secret as it is now, if it has this shape.
+    fn secret(&self, file: &SecretFile, shape: Shape) -> Result<Secret, Outcome> {
+        let secret = self.secrets.get(file).unwrap_or_else(|| Secret::new(""));
+        shape(&secret).map_err(|why| Outcome::Gone {
+            reason: format!("{file}: {why}"),
+        })?;
+        Ok(secret)
     }
+}
+
+pub(super) fn url_shape(secret: &Secret) -> Result<(), String> {
+    let what = "the URL of a webhook, such as https://hooks.slack.com/services/…";
+    begins_with(secret, "http", what)
+}
+
+pub(super) fn token_shape(secret: &Secret) -> Result<(), String> {
+    begins_with(secret, "xox", "a token of Slack, which begins with xoxb-")
+}
+
+fn begins_with(secret: &Secret, start: &str, what: &str) -> Result<(), String> {
+    let fits = secret.reveal().starts_with(start);
+    fits.then_some(()).ok_or_else(|| format!("not {what}"))
 }
 
 fn read(response: &Response, is_edit: bool) -> Result<Value, Outcome> {

@@ -15,7 +15,7 @@ use gjallarhorn_service::secret::SecretFile;
 
 use super::section::Named;
 use super::{TestMessage, chat};
-use crate::secrets::Credentials;
+use crate::secrets::{Credentials, Shape};
 use crate::worker::Workers;
 pub use config::Telegram;
 use transport::Bot;
@@ -33,6 +33,10 @@ impl Named for Telegram {
 
     fn secrets(&self) -> Vec<&SecretFile> {
         vec![&self.bot_token_file]
+    }
+
+    fn shape(&self) -> Option<(&SecretFile, Shape)> {
+        Some((&self.bot_token_file, transport::shape))
     }
 
     fn certificate(&self) -> Option<&Path> {

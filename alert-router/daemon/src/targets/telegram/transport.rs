@@ -32,6 +32,13 @@ const GROUP: Rate = Rate {
     burst: 4,
 };
 
+const NO_TOKEN: &str = "not the token of a bot, which looks like 123456:ABC-DEF…";
+
+/// Whether a secret is the token of a bot.
+pub(super) fn shape(secret: &Secret) -> Result<(), String> {
+    token(secret.reveal()).map(drop).ok_or(NO_TOKEN.to_owned())
+}
+
 /// A bot in one chat.
 #[derive(Debug)]
 pub(super) struct Bot {
@@ -213,7 +220,7 @@ impl Bot {
             .get(file)
             .and_then(|secret| token(secret.reveal()).map(Secret::new));
         token.ok_or_else(|| Outcome::Gone {
-            reason: format!("{file}: not the token of a bot, which looks like 123456:ABC-DEF…"),
+            reason: format!("{file}: {NO_TOKEN}"),
         })
     }
 
