@@ -6,6 +6,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use gjallarhorn_client::Method;
 use gjallarhorn_daemon::config::source::Content;
 use gjallarhorn_daemon::config::{Config, last_good};
+use gjallarhorn_daemon::control::overview::{self, Overview};
 use gjallarhorn_daemon::control::running::{PATH, Running};
 use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_service::runtime;
@@ -86,6 +87,28 @@ fn ask(options: &Options, config: &Config) -> Result<Running> {
     let web_config = options.web_config.as_deref();
     let answer = runtime::block_on(local::answer(web_config, config, Method::GET, PATH))?;
     Ok(serde_json::from_str(&answer)?)
+}
+
+/// What the running router says is wrong with it, as sentences; nothing if it does not answer.
+pub(crate) async fn problems(options: &Options, config: &Config) -> Vec<String> {
+    let web_config = options.web_config.as_deref();
+    let answer = local::answer(web_config, config, Method::GET, overview::PATH).await;
+    let overview = answer
+        .ok()
+        .and_then(|body| serde_json::from_str::<Overview>(&body).ok());
+    overview.map(|one| one.problems).unwrap_or_default()
+}
+
+/// Reloads a router that runs with the file if one of its targets fails, so that it tries at once.
+/// Returns whether it did.
+pub(crate) async fn retry_targets(options: &Options, config: &Config) -> Result<bool> {
+    let problems = problems(options, config).await;
+    if !problems.iter().any(|one| one.starts_with("Target")) {
+        return Ok(false);
+    }
+    let web_config = options.web_config.as_deref();
+    local::answer(web_config, config, Method::POST, "/-/reload").await?;
+    Ok(true)
 }
 
 /// `reload`: lets the running router read its files again, and fails if it refuses them.

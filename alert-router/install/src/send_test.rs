@@ -47,7 +47,17 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
         print(&format!("Nothing was sent: {mistake}\n"));
         return FAILED.into();
     }
-    match runtime::block_on(async { send_tests(&config, targets).await }) {
+    let sent = runtime::block_on(async { send_tests(&config, targets).await });
+    if verdict == Verdict::Same && sent.is_ok() {
+        match runtime::block_on(running::retry_targets(options, &config)) {
+            Ok(true) => print("The running router tries its waiting messages now.\n"),
+            Ok(false) => {}
+            Err(error) => print(&format!(
+                "Messages wait in the running router, and its reload has failed: {error:#}\n"
+            )),
+        }
+    }
+    match sent {
         Ok(0) => {
             if verdict == Verdict::Unknown {
                 print("No running router has answered, so this has tested only the file.\n");
@@ -206,7 +216,8 @@ fn test(severity: Severity) -> Result<TestMessage> {
     let summary = format!("test alert ({word}) from gjallarhorn-router. Nothing is wrong");
     let labels = labels(severity);
     let action = "Nothing. Ask yourself whether it rang.";
-    let began = "2026-01-01T00:00:00Z";
+    let now = machine_time();
+    let began = time::rfc3339(now.0);
     let body = json!({
         "version": "4", "groupKey": format!("test-{word}"), "receiver": "test", "status": "firing",
         "groupLabels": labels, "commonLabels": labels, "alerts": [{
@@ -215,7 +226,6 @@ fn test(severity: Severity) -> Result<TestMessage> {
         }],
     });
     let webhook = parse(body.to_string().as_bytes(), &Limits::default())?;
-    let now = machine_time();
     let mut message = preview(&webhook, "send-test", now).context("the test does not render")?;
     message.discord.content = format!("🧪 {}", message.discord.content);
     message.mail.subject = format!("🧪 {}", message.mail.subject);

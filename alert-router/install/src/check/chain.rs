@@ -4,11 +4,9 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::Result;
-use gjallarhorn_client::Method;
 use gjallarhorn_daemon::api::{Api, command_limits};
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_daemon::config::source::DEFAULT_FILE;
-use gjallarhorn_daemon::control::overview::{self, Overview};
 use gjallarhorn_daemon::endpoint::arrivals::{Report, SenderReport};
 use gjallarhorn_daemon::names::DEFAULT_SENDER;
 use gjallarhorn_daemon::secrets::Credentials;
@@ -23,15 +21,15 @@ use super::missing::{self, Sight};
 use super::server::address;
 use super::{prometheus, proof, rules, scrapes, unscraped};
 use crate::flags::{CheckOptions, Options};
-use crate::local;
 use crate::stack::system::Unit;
+use crate::{local, running};
 
 /// Between two questions while waiting.
 const PAUSE: Duration = Duration::from_secs(2);
 /// For how many seconds a webhook or a refusal is news.
 const LATELY: u64 = 600;
 
-const RETRIED: &str = "The router tries again within an hour, and after a reload";
+const RETRIED: &str = "The router keeps trying. After a repair, `send-test` ends a long wait";
 
 const NO_CLUSTER: &str = "\
 does not see the other one, so they do not share their silences. Both need the same --cluster.tls-config. Run `setup` on both machines";
@@ -114,7 +112,9 @@ impl Chain<'_> {
                 )],
             },
         );
-        let problems = self.problems().await;
+        // A server may accept a login and no message, or a connection and no heartbeat. Only the
+        // running router knows that.
+        let problems = running::problems(self.options, self.config).await;
         let about = |start| problems.iter().filter(move |one| one.starts_with(start));
         let retried = |what: &String| Finding::new(format!("{} {RETRIED}", shown(what)), "");
         tally.say("targets", about("Target").map(retried));
@@ -157,18 +157,6 @@ impl Chain<'_> {
         let named = self.options.config.as_ref();
         named.is_none_or(|file| file == DEFAULT_FILE)
             && Unit::find(&["gjallarhorn-router.service"]).is_some()
-    }
-
-    /// A server may accept a login and no message, or a connection and no heartbeat. Only the
-    /// running router knows that.
-    async fn problems(self) -> Vec<String> {
-        let web_config = self.options.web_config.as_deref();
-        let answer = local::answer(web_config, self.config, Method::GET, overview::PATH).await;
-        // A router that does not answer is a finding of its own.
-        let overview = answer
-            .ok()
-            .and_then(|body| serde_json::from_str::<Overview>(&body).ok());
-        overview.map(|one| one.problems).unwrap_or_default()
     }
 
     /// Judges one Alertmanager. If its Watchdog is missing but not yet late, waits for it.
