@@ -1,5 +1,7 @@
 //! What a mail server refuses, and who hears of it.
 
+use std::time::Duration;
+
 use anyhow::Result;
 use gjallarhorn_rig::chain::{Router, Wiring};
 use gjallarhorn_rig::discord::{Fault as DiscordFault, Limits, Peer};
@@ -55,7 +57,7 @@ fn a_refused_recipient_is_reported_on_discord_and_tried_again_after_a_reload() -
     let mail = Scripted::start()?;
     let router = start_with_refused_recipient(&peer, &mail)?;
     let report = peer.wait_for_message("the report", DEFAULT_TIMEOUT, |message| {
-        message.content().contains("inbox takes no more")
+        message.content().contains("inbox takes no messages")
     });
     let report = report.map_err(|error| error.context(router.log()))?;
     assert!(
@@ -99,7 +101,7 @@ fn a_refused_recipient_is_tried_again_after_a_restart() -> Result<()> {
     let mail = Scripted::start()?;
     let mut router = start_with_refused_recipient(&peer, &mail)?;
     peer.wait_for_message("the report", DEFAULT_TIMEOUT, |message| {
-        message.content().contains("inbox takes no more")
+        message.content().contains("inbox takes no messages")
     })?;
     router.terminate(DEFAULT_TIMEOUT)?;
     peer.client_restarted();
@@ -132,7 +134,7 @@ fn a_deleted_webhook_is_reported_by_mail_with_the_file_to_correct() -> Result<()
     let report = until("the mail", DEFAULT_TIMEOUT, || {
         mail.mailbox()
             .into_iter()
-            .find(|mail| mail.everything().contains("phone takes no more messages"))
+            .find(|mail| mail.everything().contains("phone takes no messages"))
     });
     let text = report
         .map_err(|error| error.context(router.log()))?
@@ -193,4 +195,104 @@ fn a_mail_is_sent_while_discord_is_down_and_nothing_rings_twice() -> Result<()> 
     wait("the end", "cleared after")?;
     assert_eq!(mail.mailbox().len(), 2, "the alert and its end");
     Ok(())
+}
+
+/// Without the test, the next attempt would be after 50 seconds.
+#[test]
+fn a_test_after_a_repair_releases_the_alert_that_waits() -> Result<()> {
+    let peer = Peer::start(Limits::documented())?;
+    let mail = Scripted::start()?;
+    let router = start_with_refused_recipient(&peer, &mail)?;
+    peer.wait_for_message("the report", DEFAULT_TIMEOUT, |message| {
+        message.content().contains("inbox takes no messages")
+    })?;
+
+    let said = router.program("send-test")?.run(DEFAULT_TIMEOUT)?;
+    assert!(said.contains("tries its waiting messages now"), "{said}");
+    let has = |text| {
+        let mails = mail.mailbox();
+        mails.iter().any(|mail| mail.everything().contains(text))
+    };
+    until("the alert", Duration::from_secs(20), || {
+        has("pool tank").then_some(())
+    })
+}
+
+#[test]
+fn groups_that_arrive_one_by_one_are_gathered_after_ten_mails() -> Result<()> {
+    let mail = Scripted::start()?;
+    let mut router = Router::prepare(&Wiring {
+        settle: "0s",
+        mail: Some((mail.port(), None)),
+        ..Wiring::default()
+    })?;
+    router.start()?;
+    let has = |pool: &str| {
+        let mails = mail.mailbox();
+        let text = format!("pool {pool} ");
+        mails.iter().any(|mail| mail.everything().contains(&text))
+    };
+
+    for number in 1..=15 {
+        let pool = format!("tank{number}");
+        assert_eq!(router.post(&alert(&pool))?.status, 200);
+        // Each has the time for a mail of its own, and the first ten must get one.
+        let is_sent = || has(&pool).then_some(());
+        if number <= 10 {
+            until(&pool, DEFAULT_TIMEOUT, is_sent)?;
+        } else {
+            let _ = until(&pool, Duration::from_millis(500), is_sent);
+        }
+    }
+
+    until("all alerts", Duration::from_secs(60), || {
+        (11..=15).all(|n| has(&format!("tank{n}"))).then_some(())
+    })?;
+    assert_eq!(mail.mailbox().len(), 11);
+    Ok(())
+}
+
+#[test]
+fn a_test_mail_begins_now() -> Result<()> {
+    let mail = Scripted::start()?;
+    let router = Router::prepare(&Wiring {
+        mail: Some((mail.port(), None)),
+        ..Wiring::default()
+    })?;
+    router.program("send-test")?.run(DEFAULT_TIMEOUT)?;
+    let text = mail.mailbox()[0].everything();
+    assert!(
+        text.contains("since: ") && !text.contains("1 Jan 00:00"),
+        "{text}"
+    );
+    Ok(())
+}
+
+#[test]
+fn a_storm_of_warnings_does_not_hold_the_first_critical_mail() -> Result<()> {
+    let mail = Scripted::start()?;
+    let mut router = Router::prepare(&Wiring {
+        settle: "0s",
+        mail: Some((mail.port(), None)),
+        ..Wiring::default()
+    })?;
+    router.start()?;
+    let post = |pool: &str, severity: &str| {
+        let mut alert = degraded(pool);
+        alert.labels.insert("severity".into(), severity.into());
+        router.post(&body(&[alert]))
+    };
+    let wait_for = |count, timeout| {
+        until("a mail", timeout, || {
+            (mail.mailbox().len() == count).then_some(())
+        })
+    };
+
+    for number in 1..=10 {
+        post(&format!("tank{number}"), "warning")?;
+        wait_for(number, DEFAULT_TIMEOUT)?;
+    }
+    post("vault", "critical")?;
+    // A gathered mail would come after 20 seconds.
+    wait_for(11, Duration::from_secs(15))
 }

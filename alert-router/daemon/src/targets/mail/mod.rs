@@ -9,6 +9,7 @@ mod recipients;
 mod setup;
 mod smtp;
 mod smtp_error;
+mod storm;
 mod stream;
 mod transport;
 
@@ -32,6 +33,7 @@ use crate::names::is_this_machine;
 use crate::secrets::Credentials;
 use crate::worker::Workers;
 use smtp::Session;
+use storm::Storm;
 use transport::{Recipient, SmtpServer};
 
 /// The mail server and the recipients.
@@ -219,6 +221,7 @@ impl Section for Option<Mail> {
     fn start(&self, workers: &mut Workers) -> Result<()> {
         let Some(mail) = self else { return Ok(()) };
         let server = SmtpServer::new(&mail.server, &workers.credentials);
+        let many = workers.shared.engine().policy().storm;
         for (name, address) in &mail.to {
             let from = mail
                 .from
@@ -233,6 +236,7 @@ impl Section for Option<Mail> {
                     server: server.clone(),
                     from,
                     to,
+                    storm: Storm::new(many),
                     shared: workers.shared.clone(),
                 },
             );

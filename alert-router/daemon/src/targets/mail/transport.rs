@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::sync::Arc;
+use std::time::Duration;
 
 use gjallarhorn_engine::{Draft, Notification, Outcome};
 use gjallarhorn_service::secret::SecretFile;
@@ -10,6 +11,7 @@ use lettre::message::Mailbox;
 
 use super::smtp::{Encryption, Session, SmtpSettings};
 use super::smtp_error::{Cause, SmtpError};
+use super::storm::Storm;
 use super::{MailServer, Tls, message};
 use crate::secrets::{Credentials, Secrets};
 use crate::shared::Shared;
@@ -78,11 +80,21 @@ pub(crate) struct Recipient {
     pub from: Mailbox,
     /// The recipient.
     pub to: Address,
+    /// The mails that it got lately.
+    pub(super) storm: Storm,
     /// The clock.
     pub shared: Arc<Shared>,
 }
 
 impl Transport for Recipient {
+    fn delay(&self, notification: &Notification) -> Duration {
+        self.storm.delay(notification)
+    }
+
+    fn combines(&self) -> bool {
+        self.storm.is_on(self.shared.clock.now())
+    }
+
     async fn send(&mut self, notification: &Notification, draft: Draft) -> Delivery {
         self.send_with_graph(notification, draft, &mut None).await
     }
@@ -95,7 +107,7 @@ impl Transport for Recipient {
     /// server has accepted the recipient.
     async fn send_with_graph(
         &mut self,
-        _: &Notification,
+        notification: &Notification,
         draft: Draft,
         graph: &mut Option<Graph>,
     ) -> Delivery {
@@ -127,11 +139,14 @@ impl Transport for Recipient {
             .deliver_latest(&mail.envelope, &latest)
             .await
         {
-            Ok(_reply) => Outcome::Delivered {
-                remote_id: Some(mail.id.clone()),
-                link: None,
+            Ok(_reply) => {
+                self.storm.record(notification);
+                Outcome::Delivered {
+                    remote_id: Some(mail.id.clone()),
+                    link: None,
+                }
+                .into()
             }
-            .into(),
             Err(error) => outcome(&error, &self.server.secrets).into(),
         }
     }
