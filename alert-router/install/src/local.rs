@@ -13,6 +13,9 @@ use gjallarhorn_daemon::endpoint::auth::Authentication;
 use gjallarhorn_daemon::secrets::Credentials;
 use gjallarhorn_service::http::WebConfig;
 
+/// The largest answer. A status lists every open group, and the router stays below this in memory.
+const ANSWER_BYTES: usize = 64 * 1024 * 1024;
+
 /// The URL of the router on this machine, and a client for it. With TLS, the client accepts only
 /// the certificate that the router uses.
 ///
@@ -27,6 +30,7 @@ pub(crate) fn client(web_config: Option<&Path>, config: &Config) -> Result<(Clie
         "http"
     };
     let settings = Settings {
+        body_limit: ANSWER_BYTES,
         plain_loopback: true,
         plain_anywhere: true,
         only_certificate: certificate,

@@ -111,3 +111,18 @@ fn hostile_labels_stay_text_on_every_page() {
         );
     }
 }
+
+#[test]
+fn status_lists_thousands_of_open_groups() {
+    let router = Router::with_token("");
+    for number in 0..2000 {
+        let body = webhook(&format!("Tank{number}"));
+        let (status, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &body);
+        assert_eq!(status, 200);
+    }
+    for command in [&["status"][..], &["status", "--json"]] {
+        let (code, text) = router.command(command);
+        assert_eq!(code, Some(0), "{text}");
+        assert!(text.matches("is gone").count() >= 2000);
+    }
+}
