@@ -107,13 +107,13 @@ impl Scene {
         for minute in [11, 22] {
             self.fail_at(minute)?;
         }
-        ensure!(self.told("🔴 TARGET") == 0, "reported too early");
+        ensure!(self.told("🔴 target TARGET") == 0, "reported too early");
         self.fail_at(33)?;
-        self.wait_until_told("🔴 TARGET takes no more messages")?;
+        self.wait_until_told("🔴 target TARGET takes no messages")?;
         self.fail_at(150)?;
         let failed = self.router.program("check")?.run(DEFAULT_TIMEOUT).err();
         let said = format!("{:#}", failed.context("check passes")?);
-        let is_named = said.contains(&format!("failed: Target {} was not reached", self.target));
+        let is_named = said.contains(&format!("failed: Target {} has failed", self.target));
         ensure!(is_named && said.contains(reason), "{said}");
 
         ensure!(self.told("✅") == 0, "ended too early");
@@ -121,8 +121,8 @@ impl Scene {
             fs::write(path, text)?;
         }
         self.router.program("reload")?.run(DEFAULT_TIMEOUT)?;
-        self.wait_until_told("✅ TARGET takes messages again")?;
-        ensure!(self.told("🔴 TARGET") == 1, "reported twice");
+        self.wait_until_told("✅ target TARGET takes messages again")?;
+        ensure!(self.told("🔴 target TARGET") == 1, "reported twice");
         self.router.program("check")?.run(DEFAULT_TIMEOUT).map(drop)
     }
 }

@@ -127,11 +127,11 @@ fn target_stopped<'a>(target: &TargetName, reason: &'a str) -> OwnAlert<'a> {
         name: "TargetStopped",
         severity: Severity::Critical,
         about: format!("{TARGET}{target}"),
-        summary: format!("{target} takes no more messages: {reason}. Its alerts wait"),
-        action: "`sudo gjallarhorn-router send-test` shows the cause, such as a password or a full mailbox. Correct it. \
-                 The router tries again within an hour, and after a reload"
+        summary: format!("target {target} takes no messages: {reason}. Its alerts wait"),
+        action: "`sudo gjallarhorn-router send-test` shows the cause, such as a password or a full mailbox. \
+                 Correct it and run the test again. The router then sends the alerts that wait"
             .to_owned(),
-        resolved: format!("{target} takes messages again"),
+        resolved: format!("target {target} takes messages again"),
         description: Some(reason),
         host: None,
     }

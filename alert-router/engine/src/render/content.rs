@@ -246,7 +246,7 @@ fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
     }
     if group.truncated_alerts > 0 {
         omissions.push(format!(
-            "{} more alerts were left out by the sender",
+            "{} more alerts are not shown",
             group.truncated_alerts
         ));
     }

@@ -319,9 +319,7 @@ fn omissions(groups: &[&Group]) -> Vec<String> {
     if count == 0 {
         return Vec::new();
     }
-    vec![format!(
-        "{count} more alerts were left out by the sender or found no room"
-    )]
+    vec![format!("{count} more alerts are not shown")]
 }
 
 #[cfg(test)]

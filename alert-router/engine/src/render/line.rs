@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use gjallarhorn_text::is_digits;
+
 use super::unknown;
 use crate::describe;
 use crate::names::AlertKey;
@@ -236,8 +238,14 @@ fn delay_reason(notification: &Notification) -> String {
     let reason = notification
         .held_up
         .as_ref()
-        .map(|reason| cut(&clean(reason), MAX_REASON));
+        .map(|reason| cut(&without_status_codes(&clean(reason)), MAX_REASON));
     reason.map_or_else(String::new, |reason| format!(" ({reason})"))
+}
+
+/// A mail server's `5.2.2` would take the room of its words.
+fn without_status_codes(reason: &str) -> String {
+    let is_code = |word: &str| word.split('.').count() == 3 && word.split('.').all(is_digits);
+    Vec::from_iter(reason.split(' ').filter(|word| !is_code(word))).join(" ")
 }
 
 /// Why the message is late, or else how often the alerts have fired. Both together would leave no

@@ -5,7 +5,7 @@ use gjallarhorn_engine::{Kind, Outcome, TargetName};
 
 use crate::support::*;
 
-const REPORT: &str = "takes no more messages: no connection";
+const REPORT: &str = "takes no messages: no connection";
 
 /// Lets time pass while the targets in `down` fail. Returns the lines of the new messages about a
 /// target.
@@ -47,11 +47,12 @@ fn the_other_target_is_told_once_and_again_when_a_message_is_taken() {
         world.receive(hook("a", &[critical("tank")]));
         assert_eq!(
             run(&mut world, 5, failing),
-            [format!("🔴 {down} {REPORT}. Its alerts wait")]
+            [format!("🔴 target {down} {REPORT}. Its alerts wait")]
         );
         assert_eq!(run(world.configure(), 180, failing), [""; 0]);
         let end = run(world.configure(), 1, &[]);
-        let is_end = |line: &String| line.starts_with(&format!("✅ {down} takes messages again"));
+        let is_end =
+            |line: &String| line.starts_with(&format!("✅ target {down} takes messages again"));
         assert!(end.len() == 1 && end.iter().all(is_end), "{end:?}");
     }
 }

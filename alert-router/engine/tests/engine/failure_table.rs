@@ -185,7 +185,7 @@ fn a_long_failure_is_told_by_another_path() {
             && (takes_others || status.takes_nothing(now))
             && status.stopped == case.is_refusal()
             && is_elsewhere("tank") == case.has_second_target
-            && is_elsewhere("takes no more") == (case.has_second_target && case.is_refusal())
+            && is_elsewhere("takes no messages") == (case.has_second_target && case.is_refusal())
     });
 }
 
@@ -235,7 +235,7 @@ fn a_mail_that_tells_only_of_an_end_has_its_mark_and_keeps_the_reason() {
     world.wait(HOUR).deliver_next(&discord());
     let end = world.wait(MINUTE).start(&mail()).unwrap();
 
-    let subject = "✅ discord-home takes no more messages: Discord 403";
+    let subject = "✅ target discord-home takes no messages: Discord 403";
     assert_eq!(world.mail(&end).subject, subject);
     let line = world.line(&end);
     assert!(line.contains("messages: Discord 403"), "{line}");

@@ -31,6 +31,20 @@ fn a_late_first_telling_says_how_late_and_why() {
 }
 
 #[test]
+fn the_reason_keeps_the_words_of_a_mail_server() {
+    let mut world = World::new(policy());
+    world.receive(hook("a", &[critical("tank")]));
+    fails(&mut world, "mail recipient: 552 5.2.2 Mailbox full");
+    world.wait(14 * MINUTE);
+    let notification = world.deliver_next(&discord());
+    let line = world.line(&notification);
+    assert!(
+        line.contains("552 Mailbox full): odin: pool tank"),
+        "{line}"
+    );
+}
+
+#[test]
 fn fired_and_over_while_nobody_could_be_told_is_told_once() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank")]));

@@ -172,7 +172,7 @@ fn a_gone_webhook_stops_its_target_and_is_said_elsewhere() {
             world.line(&notification)
         })
         .collect();
-    let said = "🔴 discord-home takes no more messages: unknown webhook (10015). Its alerts wait";
+    let said = "🔴 target discord-home takes no messages: unknown webhook (10015). Its alerts wait";
     assert!(lines.iter().any(|line| line == said), "{lines:?}");
     world.wait(600).apply(&Event::Resumed { target: discord() });
     let told = world.deliver_all(&discord());

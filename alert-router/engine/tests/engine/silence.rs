@@ -166,7 +166,7 @@ fn every_critical_alert_of_the_router_is_reminded_of_until_somebody_is_on_it() {
             |world| world.wait(5 * MINUTE).apply(&Event::Clock),
             "no Watchdog",
         ),
-        (policy(), stop_mail, "takes no more messages"),
+        (policy(), stop_mail, "takes no messages"),
         (witness, lose_partner, "no alert can reach you"),
         (
             Policy {

@@ -79,7 +79,7 @@ fn a_cut_off_list_closes_nothing() {
             .embed
             .unwrap()
             .description
-            .contains("2 more alerts were left out by the sender")
+            .contains("2 more alerts are not shown")
     );
     world
         .wait(60)

@@ -206,7 +206,7 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
             problems.push(format!("Target {name} was stopped: {reason}."));
         } else if status.consecutive_failures > 0 {
             problems.push(format!(
-                "Target {name} was not reached {} times in a row: {reason}.",
+                "Target {name} has failed: {reason}. Attempts in a row: {}.",
                 status.consecutive_failures
             ));
         } else if status.is_late(shared.clock.now()) {

@@ -215,7 +215,10 @@ pub(super) fn describe(response: &Response) -> String {
 #[must_use]
 pub(crate) fn remedy(response: &Response, file: &SecretFile) -> String {
     match (response.status, response.code) {
-        (404, None | Some(10_015)) => {
+        (404, None) => {
+            format!("Discord 404, perhaps from a proxy: if it lasts, check the URL in {file}")
+        }
+        (404, Some(10_015)) => {
             format!(
                 "Discord no longer knows this webhook: create a new one and put its URL into {file}"
             )
@@ -253,6 +256,13 @@ mod tests {
         );
         assert_eq!(response.retry_after, Some(Duration::from_millis(1337)));
         assert!(!response.global);
+    }
+
+    #[test]
+    fn only_discord_itself_says_that_a_webhook_is_deleted() {
+        let said = |body| remedy(&read(404, &[], body), &SecretFile::new("/url"));
+        assert!(said(r#"{"code":10015}"#).contains("create a new one"));
+        assert!(!said("<html>Not Found</html>").contains("create a new one"));
     }
 
     #[test]
