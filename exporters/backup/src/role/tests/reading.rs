@@ -33,16 +33,20 @@ impl House {
         assert!(output.status.success(), "{script}: {output:?}");
     }
 
-    /// Gives everything below `days` this time.
+    /// Gives this time to everything below `days` that the user of the test can reach.
     fn date(&self, time: u64) {
-        self.run(&format!("find days -exec touch -d @{time} {{}} +"));
+        self.run(&format!(
+            "find days -exec touch -d @{time} {{}} + ! -readable -prune"
+        ));
     }
 
     /// Runs the command that was advised. The service of this test is among the others.
     fn follow(&self, seen: &Seen) {
         let command = seen.1.split('`').find(|part| part.starts_with("sudo find"));
         let command = command.unwrap().replace("chgrp backup", "true");
-        self.run(&command.replace("sudo ", "").replace("g+rx", "a+rx"));
+        // Without root, find has to open a folder before it can enter it.
+        let command = command.replace("sudo ", "").replace("{} +", "{} ';'");
+        self.run(&command.replace("g+rx", "a+rx"));
     }
 
     /// Writes what a command prints into the folder of dumps.
@@ -57,6 +61,13 @@ impl House {
 
     fn start(&self, config: &str) -> Stage<Backup> {
         as_service(|| stage(&self.path(), config))
+    }
+}
+
+impl Drop for House {
+    /// Only root can delete a closed folder.
+    fn drop(&mut self) {
+        self.run("chmod -R u+rwX .");
     }
 }
 
@@ -339,17 +350,17 @@ fn a_copy_with_a_closed_home_is_not_known_and_its_keys_stay_closed() {
     for (config, copy) in [(DAYS, "days/2026-12-17"), (MIRROR, "days")] {
         let house = House::new();
         house.run(&format!(
-            "mkdir -p {copy}/etc {copy}/home/anna/.ssh; echo root > {copy}/etc/passwd
-             chmod 700 {copy}/home/anna/.ssh {copy}/home/anna"
+            "mkdir -p {copy}/etc {copy}/home/anna/.ssh; echo root > {copy}/etc/passwd"
         ));
         house.date(NOON - 3600);
+        house.run(&format!("chmod 0 {copy}/home/anna/.ssh {copy}/home/anna"));
         let stage = house.start(config);
         let seen = read(&stage, NOON);
         seen.is("not known", None);
         assert_eq!(stage.state_of("files", "days"), Some("denied"));
 
         house.follow(&seen);
-        house.run(&format!("test $(stat -c %a {copy}/home/anna/.ssh) = 700"));
+        house.run(&format!("test $(stat -c %a {copy}/home/anna/.ssh) = 0"));
         assert_eq!(read(&stage, NOON + 600).word(), "made");
     }
 }
@@ -362,8 +373,9 @@ fn a_mirror_whose_data_is_all_closed_is_not_known() {
         ("anna", "test -d", "none yet"),
     ] {
         let house = House::new();
-        house.run(&format!("mkdir -m 700 days/{folder}; {fill} days/{folder}"));
+        house.run(&format!("mkdir days/{folder}; {fill} days/{folder}"));
         house.date(NOON - 3600);
+        house.run(&format!("chmod 0 days/{folder}"));
         let stage = house.start(MIRROR);
         let seen = read(&stage, NOON);
         seen.is("not known", None);
@@ -374,7 +386,7 @@ fn a_mirror_whose_data_is_all_closed_is_not_known() {
         assert_eq!(seen.word(), word, "{}", seen.1);
 
         // Its job closes it, and has some hours to open it again.
-        house.run(&format!("chmod 700 days/{folder}"));
+        house.run(&format!("chmod 0 days/{folder}"));
         for (hours, state) in [(1, "ok"), (7, "denied")] {
             read(&stage, NOON + hours * 3600).is("not known", None);
             assert_eq!(stage.state_of("files", "days"), Some(state));
