@@ -236,6 +236,9 @@ impl Group {
         // The end of an alert of the router has lost the details of its start.
         let text = if self.open {
             describe::subject(self)
+        } else if let Some(host) = alerts.iter().find_map(|one| self.maintained_host(one)) {
+            // It may have ended before the time that its notice names.
+            format!("{host}: maintenance")
         } else if self.is_own() {
             self.subject.clone()
         } else {
@@ -259,6 +262,12 @@ impl Group {
             ended_at: self.episode_end(),
             unknown_since: self.unknown_since(),
         }
+    }
+
+    /// The host, if this is the notice of a maintenance.
+    fn maintained_host<'a>(&self, alert: &'a TrackedAlert) -> Option<&'a str> {
+        let about = alert.labels.get("about").filter(|_| self.is_notice())?;
+        about.strip_prefix("maintenance/")
     }
 
     fn standing(&self) -> Standing {

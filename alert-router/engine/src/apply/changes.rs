@@ -85,7 +85,7 @@ impl Changes {
         let suffixes = [
             (Change::Fired, ""),
             (Change::Refired, " again"),
-            (Change::Resolved, " over"),
+            (Change::Resolved, " (over)"),
         ];
         for (change, suffix) in suffixes {
             if let Some(keys) = self.alerts.get(&change) {

@@ -213,7 +213,27 @@ fn first_and_others(alerts: &[&TrackedAlert], room: usize) -> String {
         || format!(" and {others} more"),
         |shown| ending(&short[..shown]),
     );
-    cut(&first, room.saturating_sub(units(&ending))) + &ending
+    shortened(&first, room.saturating_sub(units(&ending))) + &ending
+}
+
+/// A clause in `room` UTF-16 units. That about a disk ends with the fault, so the second name of
+/// the disk and its pool are left out before it is cut.
+pub(super) fn shortened(clause: &str, room: usize) -> String {
+    let parts = clause.split_once("disk (");
+    let parts = parts.and_then(|(before, rest)| Some((before, rest.split_once(") ")?)));
+    let Some((before, (names, after))) = parts.filter(|_| units(clause) > room) else {
+        return cut(clause, room);
+    };
+
+    let name = names.split_once(',').map_or(names, |(first, _)| first);
+    let with_pool = format!("{before}disk ({name}) {after}");
+    let pool = after.strip_prefix("in pool ");
+    match pool.and_then(|rest| rest.split_once(' ')) {
+        Some((_, fault)) if units(&with_pool) > room => {
+            cut(&format!("{before}disk ({name}) {fault}"), room)
+        }
+        _ => cut(&with_pool, room),
+    }
 }
 
 /// Each name once. The alerts whose names are left out are counted.

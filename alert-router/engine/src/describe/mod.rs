@@ -30,7 +30,7 @@ use crate::policy::Severity;
 use crate::state::subject::is_ours;
 use crate::state::watchdog::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
-use crate::text::{cut, shared};
+use crate::text::shared;
 use crate::time::Timestamp;
 
 /// The longest subject, in UTF-16 units.
@@ -97,7 +97,7 @@ pub(crate) fn headline(alerts: Vec<&TrackedAlert>, room: usize) -> String {
         [one] => ThirdParty::new(one).headline(),
         several => combined::text(several, room),
     };
-    cut(&headline, room)
+    combined::shortened(&headline, room)
 }
 
 /// How many alerts a group has. An alert that fired several times counts once.

@@ -365,7 +365,8 @@ fn resolved_before_sent(group: &Group, policy: &Policy, notification: &Notificat
     let to = time(group.ended_at().unwrap_or(notification.at));
     let times = format!(", from {from} to {to}{}", delay_reason(notification));
     let room = MAX_LINE.saturating_sub(units("✅ told late: ") + units(&times));
-    format!("told late: {}{times}", cut(&describe::subject(group), room))
+    let what = describe::headline(describe::relevant_alerts(group), room);
+    format!("told late: {what}{times}")
 }
 
 /// `137 alerts in 2 min, 12 critical. First: odin: unreachable. Full list attached`.

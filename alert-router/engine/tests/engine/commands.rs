@@ -109,6 +109,48 @@ fn other_disks_are_named_as_in_their_own_lines() {
     }
 }
 
+/// The host, and what the history and a mail's subject say about its two failing disks.
+const FAILING: [(&str, &str); 2] = [
+    (
+        "odin",
+        "odin: disk (bay 2) in pool tank reports that it is failing, also serial …W2UD",
+    ),
+    (
+        "storage-1",
+        "storage-1: disk (bay 2) reports that it is failing, also serial …W2UD",
+    ),
+];
+
+#[test]
+fn a_short_line_about_two_disks_keeps_their_fault() {
+    for (host, expected) in FAILING {
+        let failing = |(serial, disk): (&str, &str)| {
+            let summary = format!("{host}: disk {disk} reports that it is failing. Replace it");
+            Alert {
+                labels: labels(&[
+                    ("alertname", "SmartDiskFailing"),
+                    ("severity", "critical"),
+                    ("instance", host),
+                    ("serial", serial),
+                ]),
+                annotations: labels(&[("summary", &summary)]),
+                starts_at: START,
+                fingerprint: serial.to_owned(),
+                ..Alert::default()
+            }
+        };
+        let disks = [
+            ("B9XD", "(bay 2, serial …B9XD) in pool tank"),
+            ("W2UD", "(serial …W2UD)"),
+        ];
+        let mut world = World::new(policy());
+        world.receive(hook("a", &disks.map(failing)));
+        let message = world.deliver_next(&mail());
+        let mail = format!("{:?}", world.engine.draft(&message).mail());
+        assert!(mail.contains(expected), "{mail}");
+    }
+}
+
 #[test]
 fn no_name_is_repeated() {
     let others = ["serial …02", "serial …03", "serial …04"].map(|name| errors("thor", "a", name));

@@ -234,7 +234,7 @@ impl Transition {
             Self::Raised(_) | Self::Scraped(_) | Self::Cleared { was_shown: false } => None,
             Self::Shown => Some(" (no data)".to_owned()),
             Self::Cleared { was_shown: true } => Some(" (data is back)".to_owned()),
-            Self::Ended(Ending::Recovered, _) => Some(" over".to_owned()),
+            Self::Ended(Ending::Recovered, _) => Some(" (over)".to_owned()),
             Self::Ended(ending, _) => Some(format!(" ({})", ending.word())),
         }
     }
