@@ -34,7 +34,7 @@ rows:
               or 0 * count(backup_last_success_timestamp_seconds{@})
             legend: Incomplete or failed
             gaps: "@backup_gaps(@)"
-          - expr: count(backup_data_state{@host,state=~"none|dropped"} == 1) or 0 * count(backup_data_state{@host})
+          - expr: count(backup_data_state{@host,state=~"none|dropped"} == 1 and @latest(backup_data_state)) or 0 * count(backup_data_state{@host})
             legend: No backup
             gaps: '@gaps(backup) or backup_data_state{@host,state=~"unknown|new"} == 1'
             has: "@had_or_fails(backup_data_state{@host}; claims|datasets)"
@@ -83,8 +83,9 @@ rows:
         known: "backup_data_state{@host}"
         ask:
           - expr: >-
-              max by (instance, type, data, reason) (
+              max by (instance, type, data, reason) ((
                 backup_data_state{@host,state="covered"} == 1 and on (instance, type, data) @ringing(Backup.*)
+                or 4 * (backup_data_state{@host,state="covered"} == 1 and on (instance, type, data) @copy_away)
                 or 0 * (backup_data_state{@host,state="covered"} == 1)
                 or -1 * (backup_data_state{@host,state="copy"} == 1)
                 or -2 * (backup_data_state{@host,state="scratch"} == 1)
@@ -93,7 +94,7 @@ rows:
                 or 5 * (backup_data_state{@host,state="late"} == 1)
                 or 6 * (backup_data_state{@host,state="none"} == 1)
                 or 7 * (backup_data_state{@host,state="dropped"} == 1)
-              )
+              ) and @latest(backup_data_state))
           - expr: >-
               min by (instance, type, data, tool, place) (time() - backup_data_copy_timestamp_seconds{@host})
               or on (instance, type, data) -1 * group by (instance, type, data) (backup_data_state{@host,state!~"covered|late"} == 1)

@@ -57,6 +57,8 @@ terms:
   left_over: "%1 unless on (%2) @scraped(%1)"
   unanswered: "%1 and on (job, instance) up == 0"
   scraped: "%1 and on (job, instance) up == 1"
+  # The same happens to a series that the next scrape lacks. This has those of the selector %1 from the latest one, without their values.
+  latest: timestamp(%1) >= on (job, instance) group_left () timestamp(up)
   # What a house has: the series of the selector %1 of the last day.
   had: last_over_time(%1[1d])
   # For so long a thing has "no data" after it has disappeared: somebody sees in the morning what happened at night.
@@ -82,6 +84,7 @@ terms:
 
   # The series %1 without those of nodes that are a cluster of their own.
   joined: '%1 unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}'
+  members_down: max by (cluster, node) (@scraped(quorum_peer_up)) == 0
   best: max by (cluster) (@joined(@scraped(%1)))
 
   # Those of the series %1 that are about a cluster of Kubernetes. An etcd may have none.
@@ -112,6 +115,10 @@ terms:
   firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}
   # To be matched with a selected series: the alerts %1 that ring, with the further matchers %2. What they name is not green.
   ringing: ALERTS{alertstate="firing",severity=~"critical|warning",alertname=~"%1"%2}
+  # The same for a host, also while they wait.
+  found: >-
+    ALERTS{severity=~"critical|warning",alertname=~"%1"}
+    or gjallarhorn:alert:state{alertname=~"%1",alert_state="fault"} unless on (instance, alertname) ALERTS
   # The alerts %1, also while they wait.
   seen: ALERTS{alertname=~"%1"} or gjallarhorn:alert:state{alertname=~"%1",alert_state="fault"}
   # `setup` and `alerts apply` add the label `rules` to each alert, and not to its state.
@@ -238,6 +245,15 @@ terms:
     unless on (job, instance, source) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}
     or backup_not_known_timestamp_seconds{%1}
     or backup_source_incomplete{%1} == 1 or backup_left_out_targets{@host} > 0 or backup_left_out_items{%1,what!="details"}
+  # The backups whose place is gone. A pool that the zfs role does not expect is `removable`, and may be away until its deadline.
+  away: >-
+    label_join(gjallarhorn_source_state{role="backup",state="absent"} == 1, "target", "", "item")
+    unless on (instance, target) (
+      label_replace(backup_target_info{kind="zfs"}, "pool", "$1", "location", "([^/ ]+).*")
+      and on (instance) gjallarhorn_source_up{source="pool_stats"} == 1
+      unless on (instance, pool) (zfs_pool_expected or zfs_pool_state)
+    )
+  copy_away: backup_data_copy_timestamp_seconds and on (instance, target) @away
   # The tool calls the newest backup a success, and it does not count.
   almost_empty: >-
     backup_last_attempt_timestamp_seconds{%1} > backup_last_success_timestamp_seconds
@@ -262,7 +278,7 @@ terms:
         zfs_disk_info{slot=~".*-usb.*"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
         or ignoring (serial) (zfs_disk_info{serial!=""} or label_join(zfs_disk_info{serial=""}, "serial", "", "name"))
       )
-      and on (job, instance) up{@host} == 1
+      and on (job, instance) up{@host} == 1 and on (instance, pool, vdev) @latest(zfs_disk_info)
       unless on (instance, pool, vdev) zfs_vdev_aux{reason="spared"}
     )
   # The values %1 of places, for their disks.

@@ -2,7 +2,7 @@
 # `@verdict(KIND)`, and for the router's wall, status and weekly report. Expressions use the terms of common.yml.
 #
 # The first finding that holds gives the word. It counts only for a target that is up, and a healthy one only if alerts can fire.
-# The alerts about a thing can only make its verdict worse. A thing of `known` without a finding has "no data".
+# Only an alert makes a thing critical, and none makes it better. A thing of `known` without a finding has "no data".
 # xtask/src/dashboards/verdicts.rs describes the keys.
 
 pool:
@@ -47,15 +47,17 @@ disk:
   by: instance, serial
   places: "@of_disks(%1)"
   findings:
-    - critical: gone
+    - warning: gone
+      mark: lost
       place: zfs_vdev_state{state=~"removed|cant_open|closed"} == 1 unless on (instance, pool, vdev) zfs_disk_repair_order{step="import"}
       when: smart_disk_gone_timestamp_seconds and on (instance, serial) @seen(SmartDiskGone)
-    - critical: faulted
+    - warning: faulted
+      mark: lost
       place: >-
         zfs_vdev_state{state="faulted"} == 1 or zfs_disk_earlier_errors{was="faulted"}
         or zfs_disk_repair_order{step=~"replace|reconnect|spared",state="online"}
     # The pool still needs this disk, so its mark is not that of a lost one.
-    - critical: failing
+    - warning: failing
       mark: fails
       place: zfs_disk_info{device!=""} and on (instance, device) @ringing(DiskFailing)
       when: smart_disk_failing == 1 or smart_disk_info and on (serial) @ringing(DiskFailing)
@@ -111,6 +113,7 @@ backup:
     - {warning: none yet, when: backup_last_success_timestamp_seconds == 0}
     - {warning: shrunk, when: "backup_last_success_timestamp_seconds and on (instance, target, item) @ringing(BackupShrunk)"}
     - {unknown: paused, when: backup_paused == 1}
+    - {unknown: not there, when: "backup_last_success_timestamp_seconds and on (instance, target) @away"}
     - {unknown: not known, when: backup_not_known_timestamp_seconds}
     - unknown: no data
       when: >-
@@ -127,9 +130,10 @@ coverage:
   known: "@lately(backup_data_state)"
   alerts: '@alarms(type=~"claim|dataset")'
   findings:
-    - {warning: data without a copy, when: 'backup_data_state{state=~"none|dropped|late"} == 1'}
+    - {warning: data without a copy, when: 'backup_data_state{state=~"none|dropped|late"} == 1 and @latest(backup_data_state)'}
     - {unknown: list unreadable, when: 'gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1'}
-    - {unknown: not all is known, when: 'backup_data_state{state=~"unknown|new"} == 1'}
+    - {unknown: a backup is not there, when: "@copy_away"}
+    - {unknown: not all is known, when: 'backup_data_state{state=~"unknown|new"} == 1 and @latest(backup_data_state)'}
     - {unknown: no data}
     - {healthy: covered, when: backup_data_state}
 
@@ -149,16 +153,17 @@ host:
   in_router: unless on (instance) (@no_host or @scrapes unless on (instance) @had_exporter)
   findings:
     - {warning: no answer, when: "max by (instance) (@scrapes) == 0"}
-    - {warning: disk full, when: "@ringing(HostDiskFull)"}
+    - {warning: disk full, when: "@found(HostDiskFull)"}
     - {warning: I/O errors, when: "@ringing(HostDiskMissing) and on (instance) host_filesystem_broken"}
     - {warning: not mounted, when: "@ringing(HostDiskMissing)"}
     - {warning: read-only, when: "@ringing(HostDiskReadOnly)"}
-    - {warning: disk low, when: "@ringing(HostDiskFilling|HostInodesLow)"}
-    - {warning: RAM low, when: "@ringing(HostMemoryLow|HostOutOfMemory)"}
+    - {warning: disk low, when: "@found(HostDiskFilling|HostInodesLow)"}
+    - {warning: RAM low, when: "@found(HostMemoryLow|HostOutOfMemory)"}
     - warning: weak power supply
       when: '@scraped(rpi_throttle_active{condition="under_voltage"} == 1) or @ringing(PiUnderVoltage)'
     - {warning: too hot, when: "@ringing(HostTooHot|PiTooHot)"}
     - {warning: disk fault, when: "@scraped((smart_disk_failing == 1 or @bad_sectors)) unless on (instance, serial) zfs_disk_info"}
+    - {warning: member down, when: '@with_host(@scrapes) and on (host) label_join(@members_down, "host", "", "node")'}
     - {warning: partly up, when: "@scrapes == 0"}
     - {unknown: not all is read, when: "@unread(host|smart|pi) or @smart_unread unless on (instance, serial) zfs_disk_info"}
     - {unknown: no data, when: '@had_exporter unless on (instance) up{job=~".*gjallarhorn-exporter.*"}'}
@@ -174,6 +179,7 @@ cluster:
     - {warning: no quorum, when: "@best(quorum_margin) < 0"}
     - {warning: no leader, when: "@best(quorum_leader_confirmed) == 0"}
     - {warning: can lose no node, when: "@best(quorum_failures_tolerable) == 0 and on (cluster) @ringing(.*)"}
+    - {warning: member down, when: "@members_down"}
     - {unknown: no data}
     # With its alerts turned off, it is a cluster that was built so.
     - {healthy: can lose no node, colour: blue, when: "@best(quorum_failures_tolerable) == 0"}

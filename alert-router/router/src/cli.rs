@@ -98,8 +98,8 @@ pub(crate) enum Command {
     /// Reads the journal, whether or not the router is running. What happened in the last 10
     /// seconds may not be in it yet.
     Explain {
-        /// Alertname, fingerprint, or the delivery id at the end of a message [default: what went
-        /// wrong lately]
+        /// Alertname, fingerprint, an id from `status --json`, or the delivery id at the end of a
+        /// message [default: what went wrong lately]
         what: Option<String>,
     },
     /// List the alerts of the last days: how long each fired, and what was sent when

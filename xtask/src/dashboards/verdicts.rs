@@ -17,7 +17,7 @@ use super::terms::Common;
 
 /// The values of the term `alarms`, and what they say about a thing without a fault of its own.
 const ALARMS: [(f64, Verdict, &str); 4] = [
-    (0.5, Verdict::Unknown, NO_DATA),
+    (0.5, Verdict::Unknown, "awaits proof"),
     (100.0, Verdict::Warning, "no alert yet"),
     (200.0, Verdict::Warning, "has an alert"),
     (300.0, Verdict::Critical, "has an alert"),
@@ -60,7 +60,6 @@ struct Finding {
     healthy: Option<String>,
     unknown: Option<String>,
     warning: Option<String>,
-    critical: Option<String>,
     /// Has a series, of any value, for each thing of which it is true.
     when: Option<String>,
     /// The same for a place in a pool.
@@ -86,6 +85,9 @@ struct Meaning<'a> {
     verdict: Verdict,
     word: &'a str,
     mark: &'a str,
+    /// The word only says that there is an alert.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    of_alert: bool,
     #[serde(skip)]
     colour: &'a str,
 }
@@ -164,7 +166,10 @@ impl Kind {
                 let meaning = match found.verdict {
                     own if own >= *verdict => found,
                     Verdict::Warning => Meaning::new(*verdict, found.word),
-                    _ => Meaning::new(*verdict, word),
+                    _ => Meaning {
+                        of_alert: true,
+                        ..Meaning::new(*verdict, word)
+                    },
                 };
                 codes.push(((rank as f64 + added).to_string(), meaning));
             }
@@ -220,7 +225,6 @@ impl Finding {
             (Verdict::Healthy, &self.healthy),
             (Verdict::Unknown, &self.unknown),
             (Verdict::Warning, &self.warning),
-            (Verdict::Critical, &self.critical),
         ];
         let mut meaning = keys
             .into_iter()
@@ -247,6 +251,7 @@ impl Meaning<'_> {
             verdict,
             word,
             mark,
+            of_alert: false,
             colour,
         }
     }
@@ -263,7 +268,7 @@ mod tests {
         let words = Verdicts::parse(&source)?.words("pool")?;
         for (code, word) in [
             ("0", "ONLINE green"),
-            ("0.5", "no data grey"),
+            ("0.5", "awaits proof grey"),
             ("100", "no alert yet orange"),
             ("301", "has an alert red"),
             ("2.5", "DEGRADED orange"),

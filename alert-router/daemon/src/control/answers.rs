@@ -32,9 +32,13 @@ impl Answer {
 }
 
 impl House {
+    fn without_copy(&self) -> &[Uncopied] {
+        self.uncopied.as_deref().unwrap_or_default()
+    }
+
     /// The worst verdict. Data without a copy is never healthy.
     pub fn verdict(&self) -> Verdict {
-        let is_in_doubt = self.subjects_problem.is_some() || !self.uncopied.is_empty();
+        let is_in_doubt = self.subjects_problem.is_some() || !self.without_copy().is_empty();
         let verdicts = self.subjects.iter().map(|subject| subject.verdict);
         verdicts
             .chain(is_in_doubt.then_some(Verdict::Unknown))
@@ -50,7 +54,9 @@ impl House {
         match self.verdict() {
             Verdict::Healthy => None,
             Verdict::Unknown => Some("No fault is seen, but not everything is known"),
-            _ if !self.uncopied.is_empty() && self.subjects.iter().all(is_coverage_or_no_fault) => {
+            _ if !self.without_copy().is_empty()
+                && self.subjects.iter().all(is_coverage_or_no_fault) =>
+            {
                 Some("No alert is open, but some data has no copy")
             }
             _ => Some("Something is wrong, although no alert is open"),
@@ -67,7 +73,7 @@ impl House {
                 title: "House",
                 lines: verdicts(&self.subjects),
             },
-            Answer::plain("No current copy", uncopied(&self.uncopied)),
+            Answer::plain("No current copy", uncopied(self.without_copy())),
             Answer::plain("Pools", pools(&self.subjects)),
             Answer::plain("This week", changes),
         ];
@@ -299,7 +305,7 @@ mod tests {
         let mut house = House::default();
         assert_eq!(house.headline(), None);
 
-        house.uncopied = vec![data(1, "new")];
+        house.uncopied = Some(vec![data(1, "new")]);
         assert_eq!(house.verdict(), Verdict::Unknown);
         house.subjects = vec![subject(Kind::Coverage, "odin", Verdict::Warning, "")];
         assert!(house.headline().unwrap().ends_with("data has no copy"));
@@ -325,7 +331,7 @@ mod tests {
         subjects.push(subject(Kind::Ups, "rack", Verdict::Healthy, "mains"));
         let house = House {
             subjects,
-            uncopied: (0..8).map(|number| data(number, "none")).collect(),
+            uncopied: Some((0..8).map(|number| data(number, "none")).collect()),
             ..House::default()
         };
 

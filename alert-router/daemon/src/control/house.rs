@@ -12,7 +12,8 @@ pub struct House {
     /// Why no subject can be healthy, as a sentence; otherwise `null`.
     pub subjects_problem: Option<String>,
     /// The claims and datasets without a current copy: the largest first, at most 100 of a host.
-    pub uncopied: Vec<Uncopied>,
+    /// `null` if none is seen, but that is not known of all data.
+    pub uncopied: Option<Vec<Uncopied>>,
     /// The alerts and maintenances that began or ended in the last seven days: the newest first, at
     /// most 100. `null` if the journal cannot be read.
     pub week: Option<Vec<Change>>,

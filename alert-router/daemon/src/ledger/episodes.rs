@@ -154,6 +154,12 @@ impl Episodes {
         Ok(self.select(sql, (group, seq, number.cast_signed()))?.pop())
     }
 
+    /// The latest episode of a group.
+    pub fn latest(&self, group: &str) -> Result<Option<Episode>, LedgerError> {
+        let sql = "SELECT * FROM episode WHERE grp = ? ORDER BY seq DESC, id DESC LIMIT 1";
+        Ok(self.select(sql, [group])?.pop())
+    }
+
     /// The event that begins the next episode of its group.
     pub fn next_seq(&self, episode: &Episode) -> Result<Option<i64>, LedgerError> {
         let sql = "SELECT seq FROM episode WHERE grp = ? AND seq > ? ORDER BY seq LIMIT 1";

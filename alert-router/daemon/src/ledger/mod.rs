@@ -66,8 +66,8 @@ struct Line {
     words: String,
 }
 
-/// What happened to a fingerprint, an alert's name, or a delivery; `None` if the ledger knows no
-/// such thing.
+/// What happened to a fingerprint, an alert's name, a delivery or a group; `None` if the ledger
+/// knows no such thing.
 ///
 /// # Errors
 /// [`LedgerError`].
@@ -83,13 +83,21 @@ pub fn explain(directory: &Path, query: &str) -> Result<Option<String>, LedgerEr
     ] {
         let receipts = receipts(&connection, condition, query)?;
         if let Some(oldest) = receipts.iter().map(|receipt| receipt.line.seq).min() {
-            return Ok(Some(story(
-                &connection,
-                &format!("{title} {query}"),
-                receipts,
-                oldest,
-            )?));
+            let groups = receipts.iter().map(|receipt| receipt.group.clone());
+            let groups = groups.filter(|group| !group.is_empty()).collect();
+            let title = format!("{title} {query}");
+            return Ok(Some(story(&connection, &title, receipts, groups, oldest)?));
         }
+    }
+
+    // The router's own alerts have no receipts.
+    let sql = "SELECT 1 FROM decision WHERE grp = ? AND grp != ''";
+    if connection.prepare(sql)?.exists([query])? {
+        let condition = "a.grp = ?1 AND a.seq IN (SELECT seq FROM decision WHERE grp = ?1)";
+        let receipts = receipts(&connection, condition, query)?;
+        let oldest = receipts.last().map_or(0, |receipt| receipt.line.seq);
+        let (title, groups) = (format!("alert {query}"), [query.to_owned()].into());
+        return Ok(Some(story(&connection, &title, receipts, groups, oldest)?));
     }
     delivery_without_alerts(&connection, query)
 }
@@ -141,13 +149,9 @@ fn story(
     connection: &Connection,
     title: &str,
     receipts: Vec<Receipt>,
+    groups: BTreeSet<String>,
     oldest: i64,
 ) -> rusqlite::Result<String> {
-    let groups: BTreeSet<String> = receipts
-        .iter()
-        .map(|receipt| receipt.group.clone())
-        .filter(|group| !group.is_empty())
-        .collect();
     let mut text = format!("{title}\n");
     if receipts.len() as i64 == RECEIPTS {
         let _ = writeln!(text, "the last {RECEIPTS} receipts, and what followed:");

@@ -415,3 +415,44 @@ fn retention_keeps_an_episode_that_goes_on_or_has_ended_lately() {
     assert_eq!(episodes[0].severity, Some(Severity::Critical));
     assert_eq!(ledger.troubles(0).expect("reads").len(), 2);
 }
+
+#[test]
+fn a_maintenance_that_has_ended_does_not_name_its_planned_end() {
+    let mut story = Story::new();
+    let mut maintain = |minute, until| {
+        story.now = at(minute);
+        story.apply(&Event::Maintenance {
+            host: "odin".into(),
+            until: Timestamp(at(until)),
+        });
+        story.episodes().remove(0)
+    };
+    assert!(maintain(0, 30).text.starts_with("odin: maintenance until "));
+
+    let episode = maintain(2, 2);
+    assert_eq!(
+        [episode.duration(), episode.text],
+        ["2 min", "odin: maintenance"]
+    );
+}
+
+#[test]
+fn the_id_of_a_group_is_explained_also_if_no_webhook_brought_it() {
+    let mut story = Story::new();
+    story.hear(0, &fires(0, 0));
+    story.tick(1);
+    story.apply(&Event::Maintenance {
+        host: "thor".into(),
+        until: Timestamp(at(30)),
+    });
+    let episodes = story.episodes();
+    assert_eq!(episodes.len(), 2);
+
+    let explain = |id: &str| super::explain(story.directory.path(), id).expect("reads");
+    for episode in episodes {
+        let told = explain(&episode.group).expect("is known");
+        assert!(told.contains("opened, because"), "{told}");
+        assert_eq!(told.contains("PoolLost"), !episode.is_maintenance, "{told}");
+    }
+    assert_eq!(explain(""), None);
+}

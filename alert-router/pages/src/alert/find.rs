@@ -40,6 +40,16 @@ impl Address {
     }
 }
 
+/// The number of the latest episode of a group.
+pub(super) async fn latest(group: &str, shared: &Shared, ledger: &LedgerReader) -> Option<u64> {
+    let group = GroupId(group.to_owned());
+    if let Some(live) = shared.engine().details(&group) {
+        return Some(live.episode);
+    }
+    let read = move |directory: &Path| Episodes::open(directory)?.latest(&group.0);
+    Some(ledger.if_quick(read).await??.number)
+}
+
 /// What the ledger has about an episode.
 #[derive(Debug)]
 pub(super) struct Recorded {

@@ -6,6 +6,8 @@
 //! | `/alert/GROUP/EPISODE` | a browser that the daemon's `access` lets start a maintenance |
 //! | `/act/open/GROUP/EPISODE/…`, the signed link of a message | whoever has the link |
 //!
+//! `/alert/GROUP` leads to the latest episode.
+//!
 //! The form posts to the page's own URL, so the page never contains the signed link.
 //!
 //! `find` looks the episode up, `view` makes the HTML, and `buttons` does what is pressed.
@@ -138,6 +140,10 @@ impl AlertPages {
         // A link that has expired still shows the page, as to anybody.
         let address = match link.unwrap_or(head.path()).split('/').collect::<Vec<_>>()[..] {
             ["", _, group, episode, ..] => Address::parse(group, episode, head),
+            ["", _, group] => match find::latest(group, shared, &self.ledger).await {
+                Some(episode) => return Err(redirect(&format!("{PATH}/{group}/{episode}"))),
+                None => None,
+            },
             _ => None,
         };
         if let Some(address) = address

@@ -68,7 +68,9 @@ pub(super) async fn house(status: &Status) -> House {
     House {
         subjects: judged.subjects.into_iter().map(subject).collect(),
         subjects_problem: judged.problem,
-        uncopied: judged.uncopied.into_iter().map(uncopied).collect(),
+        uncopied: judged
+            .uncopied
+            .map(|all| all.into_iter().map(uncopied).collect()),
         week: episodes.map(changes),
         added_or_removed,
     }

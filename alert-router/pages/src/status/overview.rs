@@ -1,18 +1,21 @@
 //! `GET /v1/status`: what is open, whether alerts are known to arrive, and how the house is. The
 //! command `status` prints it.
 
+use std::collections::BTreeMap;
+use std::iter::once;
 use std::sync::Arc;
 
 use gjallarhorn_daemon::api::prometheus::{Series, query};
 use gjallarhorn_daemon::control::house::{House, Verdict};
 use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH, State};
 use gjallarhorn_daemon::names::DEFAULT_SENDER;
-use gjallarhorn_engine::{FiringGroup, Severity};
+use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 use gjallarhorn_service::http::{Answer, Route};
 
 use super::Status;
 use super::house::house;
 use crate::facts::muted::Listing;
+use crate::facts::{order, problems};
 use crate::{Controls, status};
 
 /// The jobs are those of the rules.
@@ -81,7 +84,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     };
     let (version, open) = (
         env!("CARGO_PKG_VERSION").to_owned(),
-        groups.into_iter().map(open).collect(),
+        in_order(groups, now).into_iter().map(open).collect(),
     );
     Overview {
         verdict,
@@ -95,6 +98,19 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         problems,
         house: House::default(),
     }
+}
+
+/// As on the status page: the worst first, and each cause before its consequences. Infos come last.
+fn in_order(mut groups: Vec<FiringGroup>, now: Timestamp) -> Vec<FiringGroup> {
+    let mut problems = problems::problems(groups.clone());
+    order::worst_first(&mut problems, now);
+
+    let listed = problems
+        .iter()
+        .flat_map(|problem| once(&problem.cause).chain(&problem.consequences));
+    let places: BTreeMap<_, usize> = listed.map(|group| &group.id).zip(0..).collect();
+    groups.sort_by_key(|group| places.get(&group.id).copied().unwrap_or(usize::MAX));
+    groups
 }
 
 /// The error is a sentence that says why none is known.

@@ -36,6 +36,8 @@ struct Code {
     verdict: Verdict,
     word: String,
     mark: String,
+    #[serde(default)]
+    of_alert: bool,
 }
 
 /// What is said about a thing. Of two, the greater is the worse.
@@ -48,6 +50,8 @@ pub(crate) struct Judged {
     pub word: &'static str,
     /// The class of its mark on the wall.
     pub class: &'static str,
+    /// It has no fault of its own, so the word only says that there is an alert.
+    pub of_alert: bool,
 }
 
 impl Judged {
@@ -56,6 +60,7 @@ impl Judged {
         rank: 0,
         word: "no data",
         class: "unsure",
+        of_alert: false,
     };
 }
 
@@ -87,13 +92,16 @@ impl Kind {
             rank: code.parse::<f64>().map_or(0, |code| code as u16 % 100),
             word: &meaning.word,
             class: &meaning.mark,
+            of_alert: meaning.of_alert,
         }
     }
 
     /// The lowest value of its query that means this, for the answers of a fake Prometheus.
     #[cfg(test)]
     pub(crate) fn code(self, verdict: Verdict, word: Option<&str>) -> &'static str {
-        let is_it = |code: &Code| code.verdict == verdict && word.is_none_or(|it| code.word == it);
+        let is_it = |code: &Code| {
+            code.verdict == verdict && word.map_or(!code.of_alert, |it| code.word == it)
+        };
         let codes = FILE.kinds[&self].codes.iter().filter(|one| is_it(one.1));
         let lowest = codes.min_by_key(|(code, _)| code.parse::<f64>().unwrap() as u16);
         lowest.unwrap().0

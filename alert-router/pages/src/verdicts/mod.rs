@@ -27,7 +27,7 @@ pub(crate) enum Verdict {
     Unknown,
     /// Something is wrong, although no alert may fire yet.
     Warning,
-    /// A critical alert fires, or a disk is lost or fails.
+    /// A critical alert fires.
     Critical,
 }
 
@@ -58,7 +58,7 @@ pub(crate) struct Subject {
     /// The host that it is or is on. A cluster, a UPS, a website and the network have none.
     pub host: Option<String>,
     pub verdict: Verdict,
-    /// One of a few fixed words, as in Grafana: `DEGRADED`, `no data`, `has an alert`.
+    /// Such as `DEGRADED`, or else the words of its alert, which may have a user's text.
     pub reason: String,
     /// The names of the warnings and critical alerts about it, also of pending ones.
     pub alerts: Vec<String>,
@@ -85,8 +85,8 @@ pub(crate) struct Uncopied {
 pub(crate) struct House {
     /// The worst first, then by kind, name and host.
     pub subjects: Vec<Subject>,
-    /// The largest first, at most 100 of each host.
-    pub uncopied: Vec<Uncopied>,
+    /// The largest first, at most 100 of each host. `None` if none is seen, but not all is known.
+    pub uncopied: Option<Vec<Uncopied>>,
     /// Why nothing is healthy, as a sentence: Prometheus does not answer, or alerts cannot fire.
     pub problem: Option<String>,
 }
@@ -110,15 +110,24 @@ impl House {
                 .filter(|one| one.state > State::Unknown)
         };
         for disk in &details.disks.0 {
-            let alerts = seen().filter(|one| disk.is_named_by(&one.labels));
+            // An open one stays while it has no data.
+            let alerts = details.alerts.iter().filter(|one| {
+                (one.state > State::Unknown || !one.is_pending) && disk.is_named_by(&one.labels)
+            });
             let place = (disk.name.as_str(), Some(disk.host.as_str()));
-            subjects.push(Subject::new(Kind::Disk, place, disk.verdict, alerts));
+            subjects.push(Subject::new(
+                Kind::Disk,
+                place,
+                disk.verdict,
+                alerts,
+                details,
+            ));
         }
         for (kind, name, judged) in &details.supply.subjects {
             let has_fault = judged.verdict > Verdict::Unknown;
             let alerts =
                 seen().filter(|one| has_fault && supply::is_about(&one.labels, *kind, name));
-            subjects.push(Subject::new(*kind, (name, None), *judged, alerts));
+            subjects.push(Subject::new(*kind, (name, None), *judged, alerts, details));
         }
         subjects.sort_by_cached_key(|one| {
             (
@@ -144,9 +153,12 @@ impl House {
             )
         });
 
+        let checks = Vec::from_iter(tiles.iter().filter(|one| one.kind == tiles::Kind::Coverage));
+        let is_known = !checks.is_empty() && checks.iter().all(|one| one.state != State::Unknown);
+
         House {
             subjects,
-            uncopied,
+            uncopied: (is_known || !uncopied.is_empty()).then_some(uncopied),
             problem,
         }
     }
@@ -158,7 +170,7 @@ fn of_tile(tile: &Tile, details: &Details) -> Option<Subject> {
     Some(Subject {
         used: details.figures.number(tile, Figure::Used),
         full_in_days: details.figures.full_in(tile),
-        ..Subject::new(kind, place, tile.judged, tile.alerts.iter())
+        ..Subject::new(kind, place, tile.judged, tile.alerts.iter(), details)
     })
 }
 
@@ -168,14 +180,19 @@ impl Subject {
         (name, host): (&str, Option<&str>),
         judged: Judged,
         alerts: impl Iterator<Item = &'a Alert>,
+        details: &Details,
     ) -> Subject {
-        let names = alerts.filter_map(|alert| alert.labels.get("alertname").cloned());
+        let alerts = Vec::from_iter(alerts.cloned());
+        let of_alert = details.reason(&alerts).filter(|_| judged.of_alert);
+        let names = alerts
+            .iter()
+            .filter_map(|alert| alert.labels.get("alertname").cloned());
         Subject {
             kind,
             name: name.to_owned(),
             host: host.map(str::to_owned),
             verdict: judged.verdict,
-            reason: judged.word.to_owned(),
+            reason: of_alert.unwrap_or_else(|| judged.word.to_owned()),
             alerts: Vec::from_iter(BTreeSet::from_iter(names)),
             used: None,
             full_in_days: None,

@@ -3,159 +3,174 @@ proven: "group((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fau
 full_in: "clamp_max(ceil(min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) / quantile by (instance, pool) (1 / 3, label_replace(min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d])), \"day\", \"0\", \"\", \"\") or label_replace(min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)), \"day\", \"1\", \"\", \"\") or label_replace(min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)), \"day\", \"2\", \"\", \"\") or label_replace(min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)), \"day\", \"3\", \"\", \"\"))), 365) and min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) < (min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) < (min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) < (min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)) < min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)))))"
 kinds:
   backup:
-    query: "sum by (instance, target, item) (1000 + max by (instance, target, item) ((15 * (backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0) ^ 0 or 14 * (backup_last_success_timestamp_seconds and on (instance, target) (backup_damaged == 1 or backup_unreadable_snapshots > 0)) ^ 0 or 13 * (backup_deadline_timestamp_seconds < time() unless backup_paused == 1) ^ 0 or 12 * backup_verify_failed_timestamp_seconds ^ 0 or 11 * (backup_last_attempt_timestamp_seconds > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{result=~\"ok|warning\"} == 1) ^ 0 or 10 * (backup_last_result{result=\"failed\"} == 1) ^ 0 or 9 * (backup_part_state{state=~\"missing|empty\"} == 1) ^ 0 or 8 * (backup_last_result{result=\"partial\"} == 1 or backup_last_attempt_timestamp_seconds > backup_last_success_timestamp_seconds) ^ 0 or 7 * (backup_last_success_timestamp_seconds == 0) ^ 0 or 6 * (backup_last_success_timestamp_seconds and on (instance, target, item) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"BackupShrunk\"}) ^ 0 or 5 * (backup_paused == 1) ^ 0 or 4 * backup_not_known_timestamp_seconds ^ 0 or 3 * (backup_last_success_timestamp_seconds and on (instance, target) (label_join(((gjallarhorn_source_up == 0 or time() - gjallarhorn_source_last_success_timestamp_seconds > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_up)) and on (job, instance, role) gjallarhorn_role_expected{role=~\"backup\"} == 1) unless ignoring (state) (gjallarhorn_source_state{role=\"backup\",state=\"absent\"} == 1 and on (job, instance, item) (gjallarhorn_source_last_success_timestamp_seconds{role=\"backup\"} or label_join(group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), \"item\", \"\", \"target\")) or gjallarhorn_source_state{role=\"backup\",source=~\"claims|datasets\",state=\"absent\"} == 1), \"target\", \"\", \"item\") or backup_source_incomplete == 1)) ^ 0 or (2 * (backup_last_success_timestamp_seconds unless backup_deadline_timestamp_seconds) ^ 0 or 1 * (backup_deadline_timestamp_seconds unless backup_read_back_timestamp_seconds > time() - 35 * 86400) ^ 0 or 0 * backup_deadline_timestamp_seconds ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1 or on (instance, target) 3 * group by (instance, target, item) (last_over_time(backup_last_success_timestamp_seconds[12h]) or on (instance, target) last_over_time(backup_target_info[12h]))) or label_replace(max by (instance, target, item) (0.5 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{target!=\"\",type=\"\",severity!~\"info|none\"} or 0 * ALERTS{target!=\"\",type=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0 or backup_last_success_timestamp_seconds ^ 0 * on (instance, target) group_left () max by (instance, target) ((0.5 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{target!=\"\",type=\"\",severity!~\"info|none\"} or 0 * ALERTS{target!=\"\",type=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0) unless on (instance, target, item) backup_last_success_timestamp_seconds)), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
+    query: "sum by (instance, target, item) (1000 + max by (instance, target, item) ((16 * (backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0) ^ 0 or 15 * (backup_last_success_timestamp_seconds and on (instance, target) (backup_damaged == 1 or backup_unreadable_snapshots > 0)) ^ 0 or 14 * (backup_deadline_timestamp_seconds < time() unless backup_paused == 1) ^ 0 or 13 * backup_verify_failed_timestamp_seconds ^ 0 or 12 * (backup_last_attempt_timestamp_seconds > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{result=~\"ok|warning\"} == 1) ^ 0 or 11 * (backup_last_result{result=\"failed\"} == 1) ^ 0 or 10 * (backup_part_state{state=~\"missing|empty\"} == 1) ^ 0 or 9 * (backup_last_result{result=\"partial\"} == 1 or backup_last_attempt_timestamp_seconds > backup_last_success_timestamp_seconds) ^ 0 or 8 * (backup_last_success_timestamp_seconds == 0) ^ 0 or 7 * (backup_last_success_timestamp_seconds and on (instance, target, item) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"BackupShrunk\"}) ^ 0 or 6 * (backup_paused == 1) ^ 0 or 5 * (backup_last_success_timestamp_seconds and on (instance, target) (label_join(gjallarhorn_source_state{role=\"backup\",state=\"absent\"} == 1, \"target\", \"\", \"item\") unless on (instance, target) (label_replace(backup_target_info{kind=\"zfs\"}, \"pool\", \"$1\", \"location\", \"([^/ ]+).*\") and on (instance) gjallarhorn_source_up{source=\"pool_stats\"} == 1 unless on (instance, pool) (zfs_pool_expected or zfs_pool_state)))) ^ 0 or 4 * backup_not_known_timestamp_seconds ^ 0 or 3 * (backup_last_success_timestamp_seconds and on (instance, target) (label_join(((gjallarhorn_source_up == 0 or time() - gjallarhorn_source_last_success_timestamp_seconds > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_up)) and on (job, instance, role) gjallarhorn_role_expected{role=~\"backup\"} == 1) unless ignoring (state) (gjallarhorn_source_state{role=\"backup\",state=\"absent\"} == 1 and on (job, instance, item) (gjallarhorn_source_last_success_timestamp_seconds{role=\"backup\"} or label_join(group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), \"item\", \"\", \"target\")) or gjallarhorn_source_state{role=\"backup\",source=~\"claims|datasets\",state=\"absent\"} == 1), \"target\", \"\", \"item\") or backup_source_incomplete == 1)) ^ 0 or (2 * (backup_last_success_timestamp_seconds unless backup_deadline_timestamp_seconds) ^ 0 or 1 * (backup_deadline_timestamp_seconds unless backup_read_back_timestamp_seconds > time() - 35 * 86400) ^ 0 or 0 * backup_deadline_timestamp_seconds ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1 or on (instance, target) 3 * group by (instance, target, item) (last_over_time(backup_last_success_timestamp_seconds[12h]) or on (instance, target) last_over_time(backup_target_info[12h]))) or label_replace(max by (instance, target, item) (0.5 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{target!=\"\",type=\"\",severity!~\"info|none\"} or 0 * ALERTS{target!=\"\",type=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0 or backup_last_success_timestamp_seconds ^ 0 * on (instance, target) group_left () max by (instance, target) ((0.5 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{target!=\"\",type=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{target!=\"\",type=\"\",severity!~\"info|none\"} or 0 * ALERTS{target!=\"\",type=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{target!=\"\",type=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0) unless on (instance, target, item) backup_last_success_timestamp_seconds)), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
     named: []
     codes:
-      "15": {"mark":"warns","verdict":"warning","word":"LOST"}
-      "15.5": {"mark":"warns","verdict":"warning","word":"LOST"}
-      "115": {"mark":"warns","verdict":"warning","word":"LOST"}
-      "215": {"mark":"warns","verdict":"warning","word":"LOST"}
-      "315": {"mark":"lost","verdict":"critical","word":"LOST"}
-      "14": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
-      "14.5": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
-      "114": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
-      "214": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
-      "314": {"mark":"lost","verdict":"critical","word":"DAMAGED"}
-      "13": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
-      "13.5": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
-      "113": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
-      "213": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
-      "313": {"mark":"lost","verdict":"critical","word":"OVERDUE"}
-      "12": {"mark":"warns","verdict":"warning","word":"test failed"}
-      "12.5": {"mark":"warns","verdict":"warning","word":"test failed"}
-      "112": {"mark":"warns","verdict":"warning","word":"test failed"}
-      "212": {"mark":"warns","verdict":"warning","word":"test failed"}
-      "312": {"mark":"lost","verdict":"critical","word":"test failed"}
-      "11": {"mark":"warns","verdict":"warning","word":"EMPTY"}
-      "11.5": {"mark":"warns","verdict":"warning","word":"EMPTY"}
-      "111": {"mark":"warns","verdict":"warning","word":"EMPTY"}
-      "211": {"mark":"warns","verdict":"warning","word":"EMPTY"}
-      "311": {"mark":"lost","verdict":"critical","word":"EMPTY"}
-      "10": {"mark":"warns","verdict":"warning","word":"FAILED"}
-      "10.5": {"mark":"warns","verdict":"warning","word":"FAILED"}
-      "110": {"mark":"warns","verdict":"warning","word":"FAILED"}
-      "210": {"mark":"warns","verdict":"warning","word":"FAILED"}
-      "310": {"mark":"lost","verdict":"critical","word":"FAILED"}
-      "9": {"mark":"warns","verdict":"warning","word":"lacks part"}
-      "9.5": {"mark":"warns","verdict":"warning","word":"lacks part"}
-      "109": {"mark":"warns","verdict":"warning","word":"lacks part"}
-      "209": {"mark":"warns","verdict":"warning","word":"lacks part"}
-      "309": {"mark":"lost","verdict":"critical","word":"lacks part"}
-      "8": {"mark":"warns","verdict":"warning","word":"incomplete"}
-      "8.5": {"mark":"warns","verdict":"warning","word":"incomplete"}
-      "108": {"mark":"warns","verdict":"warning","word":"incomplete"}
-      "208": {"mark":"warns","verdict":"warning","word":"incomplete"}
-      "308": {"mark":"lost","verdict":"critical","word":"incomplete"}
-      "7": {"mark":"warns","verdict":"warning","word":"none yet"}
-      "7.5": {"mark":"warns","verdict":"warning","word":"none yet"}
-      "107": {"mark":"warns","verdict":"warning","word":"none yet"}
-      "207": {"mark":"warns","verdict":"warning","word":"none yet"}
-      "307": {"mark":"lost","verdict":"critical","word":"none yet"}
-      "6": {"mark":"warns","verdict":"warning","word":"shrunk"}
-      "6.5": {"mark":"warns","verdict":"warning","word":"shrunk"}
-      "106": {"mark":"warns","verdict":"warning","word":"shrunk"}
-      "206": {"mark":"warns","verdict":"warning","word":"shrunk"}
-      "306": {"mark":"lost","verdict":"critical","word":"shrunk"}
-      "5": {"mark":"unsure","verdict":"unknown","word":"paused"}
-      "5.5": {"mark":"unsure","verdict":"unknown","word":"paused"}
-      "105": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "205": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "305": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "16": {"mark":"warns","verdict":"warning","word":"LOST"}
+      "16.5": {"mark":"warns","verdict":"warning","word":"LOST"}
+      "116": {"mark":"warns","verdict":"warning","word":"LOST"}
+      "216": {"mark":"warns","verdict":"warning","word":"LOST"}
+      "316": {"mark":"lost","verdict":"critical","word":"LOST"}
+      "15": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
+      "15.5": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
+      "115": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
+      "215": {"mark":"warns","verdict":"warning","word":"DAMAGED"}
+      "315": {"mark":"lost","verdict":"critical","word":"DAMAGED"}
+      "14": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
+      "14.5": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
+      "114": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
+      "214": {"mark":"warns","verdict":"warning","word":"OVERDUE"}
+      "314": {"mark":"lost","verdict":"critical","word":"OVERDUE"}
+      "13": {"mark":"warns","verdict":"warning","word":"test failed"}
+      "13.5": {"mark":"warns","verdict":"warning","word":"test failed"}
+      "113": {"mark":"warns","verdict":"warning","word":"test failed"}
+      "213": {"mark":"warns","verdict":"warning","word":"test failed"}
+      "313": {"mark":"lost","verdict":"critical","word":"test failed"}
+      "12": {"mark":"warns","verdict":"warning","word":"EMPTY"}
+      "12.5": {"mark":"warns","verdict":"warning","word":"EMPTY"}
+      "112": {"mark":"warns","verdict":"warning","word":"EMPTY"}
+      "212": {"mark":"warns","verdict":"warning","word":"EMPTY"}
+      "312": {"mark":"lost","verdict":"critical","word":"EMPTY"}
+      "11": {"mark":"warns","verdict":"warning","word":"FAILED"}
+      "11.5": {"mark":"warns","verdict":"warning","word":"FAILED"}
+      "111": {"mark":"warns","verdict":"warning","word":"FAILED"}
+      "211": {"mark":"warns","verdict":"warning","word":"FAILED"}
+      "311": {"mark":"lost","verdict":"critical","word":"FAILED"}
+      "10": {"mark":"warns","verdict":"warning","word":"lacks part"}
+      "10.5": {"mark":"warns","verdict":"warning","word":"lacks part"}
+      "110": {"mark":"warns","verdict":"warning","word":"lacks part"}
+      "210": {"mark":"warns","verdict":"warning","word":"lacks part"}
+      "310": {"mark":"lost","verdict":"critical","word":"lacks part"}
+      "9": {"mark":"warns","verdict":"warning","word":"incomplete"}
+      "9.5": {"mark":"warns","verdict":"warning","word":"incomplete"}
+      "109": {"mark":"warns","verdict":"warning","word":"incomplete"}
+      "209": {"mark":"warns","verdict":"warning","word":"incomplete"}
+      "309": {"mark":"lost","verdict":"critical","word":"incomplete"}
+      "8": {"mark":"warns","verdict":"warning","word":"none yet"}
+      "8.5": {"mark":"warns","verdict":"warning","word":"none yet"}
+      "108": {"mark":"warns","verdict":"warning","word":"none yet"}
+      "208": {"mark":"warns","verdict":"warning","word":"none yet"}
+      "308": {"mark":"lost","verdict":"critical","word":"none yet"}
+      "7": {"mark":"warns","verdict":"warning","word":"shrunk"}
+      "7.5": {"mark":"warns","verdict":"warning","word":"shrunk"}
+      "107": {"mark":"warns","verdict":"warning","word":"shrunk"}
+      "207": {"mark":"warns","verdict":"warning","word":"shrunk"}
+      "307": {"mark":"lost","verdict":"critical","word":"shrunk"}
+      "6": {"mark":"unsure","verdict":"unknown","word":"paused"}
+      "6.5": {"mark":"unsure","verdict":"unknown","word":"paused"}
+      "106": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "206": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "306": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
+      "5": {"mark":"unsure","verdict":"unknown","word":"not there"}
+      "5.5": {"mark":"unsure","verdict":"unknown","word":"not there"}
+      "105": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "205": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "305": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "4": {"mark":"unsure","verdict":"unknown","word":"not known"}
       "4.5": {"mark":"unsure","verdict":"unknown","word":"not known"}
-      "104": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "204": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "304": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "104": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "204": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "304": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "3": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "3.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "103": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "203": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "303": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "103": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "203": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "303": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "2": {"mark":"unsure","verdict":"healthy","word":"by hand"}
-      "2.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "102": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "202": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "302": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "2.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "102": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "202": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "302": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "1": {"mark":"works","verdict":"healthy","word":"made"}
-      "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "1.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"read back"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
   cluster:
-    query: "sum by (cluster) (1000 + max by (cluster) (5 * (max by (cluster) ((quorum_margin and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) < 0) ^ 0 or 4 * (max by (cluster) ((quorum_leader_confirmed and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) == 0) ^ 0 or 3 * (max by (cluster) ((quorum_failures_tolerable and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) == 0 and on (cluster) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\".*\"}) ^ 0 or (1 * (max by (cluster) ((quorum_failures_tolerable and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) == 0) ^ 0 or 0 * (max by (cluster) ((quorum_failures_tolerable and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) > 0) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"}) or on (cluster) 2 * group by (cluster) (last_over_time(quorum_voters[12h]))) or label_replace(max by (cluster) (0.5 * gjallarhorn:alert:state{cluster!=\"\",pool=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{cluster!=\"\",pool=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{cluster!=\"\",pool=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{cluster!=\"\",pool=\"\",severity!~\"info|none\"} or 0 * ALERTS{cluster!=\"\",pool=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{cluster!=\"\",pool=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
+    query: "sum by (cluster) (1000 + max by (cluster) (6 * (max by (cluster) ((quorum_margin and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) < 0) ^ 0 or 5 * (max by (cluster) ((quorum_leader_confirmed and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) == 0) ^ 0 or 4 * (max by (cluster) ((quorum_failures_tolerable and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) == 0 and on (cluster) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\".*\"}) ^ 0 or 3 * (max by (cluster, node) (quorum_peer_up and on (job, instance) up == 1) == 0) ^ 0 or (1 * (max by (cluster) ((quorum_failures_tolerable and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) == 0) ^ 0 or 0 * (max by (cluster) ((quorum_failures_tolerable and on (job, instance) up == 1) unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) > 0) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"}) or on (cluster) 2 * group by (cluster) (last_over_time(quorum_voters[12h]))) or label_replace(max by (cluster) (0.5 * gjallarhorn:alert:state{cluster!=\"\",pool=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{cluster!=\"\",pool=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{cluster!=\"\",pool=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{cluster!=\"\",pool=\"\",severity!~\"info|none\"} or 0 * ALERTS{cluster!=\"\",pool=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{cluster!=\"\",pool=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
     named: []
     codes:
-      "5": {"mark":"warns","verdict":"warning","word":"no quorum"}
-      "5.5": {"mark":"warns","verdict":"warning","word":"no quorum"}
-      "105": {"mark":"warns","verdict":"warning","word":"no quorum"}
-      "205": {"mark":"warns","verdict":"warning","word":"no quorum"}
-      "305": {"mark":"lost","verdict":"critical","word":"no quorum"}
-      "4": {"mark":"warns","verdict":"warning","word":"no leader"}
-      "4.5": {"mark":"warns","verdict":"warning","word":"no leader"}
-      "104": {"mark":"warns","verdict":"warning","word":"no leader"}
-      "204": {"mark":"warns","verdict":"warning","word":"no leader"}
-      "304": {"mark":"lost","verdict":"critical","word":"no leader"}
-      "3": {"mark":"warns","verdict":"warning","word":"can lose no node"}
-      "3.5": {"mark":"warns","verdict":"warning","word":"can lose no node"}
-      "103": {"mark":"warns","verdict":"warning","word":"can lose no node"}
-      "203": {"mark":"warns","verdict":"warning","word":"can lose no node"}
-      "303": {"mark":"lost","verdict":"critical","word":"can lose no node"}
+      "6": {"mark":"warns","verdict":"warning","word":"no quorum"}
+      "6.5": {"mark":"warns","verdict":"warning","word":"no quorum"}
+      "106": {"mark":"warns","verdict":"warning","word":"no quorum"}
+      "206": {"mark":"warns","verdict":"warning","word":"no quorum"}
+      "306": {"mark":"lost","verdict":"critical","word":"no quorum"}
+      "5": {"mark":"warns","verdict":"warning","word":"no leader"}
+      "5.5": {"mark":"warns","verdict":"warning","word":"no leader"}
+      "105": {"mark":"warns","verdict":"warning","word":"no leader"}
+      "205": {"mark":"warns","verdict":"warning","word":"no leader"}
+      "305": {"mark":"lost","verdict":"critical","word":"no leader"}
+      "4": {"mark":"warns","verdict":"warning","word":"can lose no node"}
+      "4.5": {"mark":"warns","verdict":"warning","word":"can lose no node"}
+      "104": {"mark":"warns","verdict":"warning","word":"can lose no node"}
+      "204": {"mark":"warns","verdict":"warning","word":"can lose no node"}
+      "304": {"mark":"lost","verdict":"critical","word":"can lose no node"}
+      "3": {"mark":"warns","verdict":"warning","word":"member down"}
+      "3.5": {"mark":"warns","verdict":"warning","word":"member down"}
+      "103": {"mark":"warns","verdict":"warning","word":"member down"}
+      "203": {"mark":"warns","verdict":"warning","word":"member down"}
+      "303": {"mark":"lost","verdict":"critical","word":"member down"}
       "2": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "2.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "102": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "202": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "302": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "102": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "202": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "302": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "1": {"mark":"unsure","verdict":"healthy","word":"can lose no node"}
-      "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "1.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"can lose a node"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
   coverage:
-    query: "sum by (instance) (1000 + max by (instance) ((4 * (backup_data_state{state=~\"none|dropped|late\"} == 1) ^ 0 or 3 * (gjallarhorn_source_state{role=\"backup\",source=~\"claims|datasets\",state!~\"ok|absent\"} == 1) ^ 0 or 2 * (backup_data_state{state=~\"unknown|new\"} == 1) ^ 0 or (0 * backup_data_state ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1 or on (instance) 1 * group by (instance) (last_over_time(backup_data_state[12h]))) or label_replace(max by (instance) (0.5 * gjallarhorn:alert:state{type=~\"claim|dataset\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{type=~\"claim|dataset\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{type=~\"claim|dataset\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{type=~\"claim|dataset\",severity!~\"info|none\"} or 0 * ALERTS{type=~\"claim|dataset\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{type=~\"claim|dataset\",alert_state=\"fault\",severity!=\"info\"} ^ 0), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
+    query: "sum by (instance) (1000 + max by (instance) ((5 * (backup_data_state{state=~\"none|dropped|late\"} == 1 and (timestamp(backup_data_state) >= on (job, instance) group_left () timestamp(up))) ^ 0 or 4 * (gjallarhorn_source_state{role=\"backup\",source=~\"claims|datasets\",state!~\"ok|absent\"} == 1) ^ 0 or 3 * (backup_data_copy_timestamp_seconds and on (instance, target) (label_join(gjallarhorn_source_state{role=\"backup\",state=\"absent\"} == 1, \"target\", \"\", \"item\") unless on (instance, target) (label_replace(backup_target_info{kind=\"zfs\"}, \"pool\", \"$1\", \"location\", \"([^/ ]+).*\") and on (instance) gjallarhorn_source_up{source=\"pool_stats\"} == 1 unless on (instance, pool) (zfs_pool_expected or zfs_pool_state)))) ^ 0 or 2 * (backup_data_state{state=~\"unknown|new\"} == 1 and (timestamp(backup_data_state) >= on (job, instance) group_left () timestamp(up))) ^ 0 or (0 * backup_data_state ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1 or on (instance) 1 * group by (instance) (last_over_time(backup_data_state[12h]))) or label_replace(max by (instance) (0.5 * gjallarhorn:alert:state{type=~\"claim|dataset\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{type=~\"claim|dataset\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{type=~\"claim|dataset\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{type=~\"claim|dataset\",severity!~\"info|none\"} or 0 * ALERTS{type=~\"claim|dataset\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{type=~\"claim|dataset\",alert_state=\"fault\",severity!=\"info\"} ^ 0), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
     named: []
     codes:
-      "4": {"mark":"warns","verdict":"warning","word":"data without a copy"}
-      "4.5": {"mark":"warns","verdict":"warning","word":"data without a copy"}
-      "104": {"mark":"warns","verdict":"warning","word":"data without a copy"}
-      "204": {"mark":"warns","verdict":"warning","word":"data without a copy"}
-      "304": {"mark":"lost","verdict":"critical","word":"data without a copy"}
-      "3": {"mark":"unsure","verdict":"unknown","word":"list unreadable"}
-      "3.5": {"mark":"unsure","verdict":"unknown","word":"list unreadable"}
-      "103": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "203": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "303": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "5": {"mark":"warns","verdict":"warning","word":"data without a copy"}
+      "5.5": {"mark":"warns","verdict":"warning","word":"data without a copy"}
+      "105": {"mark":"warns","verdict":"warning","word":"data without a copy"}
+      "205": {"mark":"warns","verdict":"warning","word":"data without a copy"}
+      "305": {"mark":"lost","verdict":"critical","word":"data without a copy"}
+      "4": {"mark":"unsure","verdict":"unknown","word":"list unreadable"}
+      "4.5": {"mark":"unsure","verdict":"unknown","word":"list unreadable"}
+      "104": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "204": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "304": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
+      "3": {"mark":"unsure","verdict":"unknown","word":"a backup is not there"}
+      "3.5": {"mark":"unsure","verdict":"unknown","word":"a backup is not there"}
+      "103": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "203": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "303": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "2": {"mark":"unsure","verdict":"unknown","word":"not all is known"}
       "2.5": {"mark":"unsure","verdict":"unknown","word":"not all is known"}
-      "102": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "202": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "302": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "102": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "202": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "302": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "1": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"covered"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
   disk:
-    query: "max by (instance, serial) ((15 * (zfs_vdev_state{state=~\"removed|cant_open|closed\"} == 1 unless on (instance, pool, vdev) zfs_disk_repair_order{step=\"import\"}) ^ 0 or 14 * (zfs_vdev_state{state=\"faulted\"} == 1 or zfs_disk_earlier_errors{was=\"faulted\"} or zfs_disk_repair_order{step=~\"replace|reconnect|spared\",state=\"online\"}) ^ 0 or 13 * (zfs_disk_info{device!=\"\"} and on (instance, device) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskFailing\"}) ^ 0 or 12 * (zfs_disk_info{device!=\"\"} and on (instance, device) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskBadSectors\"}) ^ 0 or 11 * (zfs_vdev_state{state=\"offline\"} == 1) ^ 0 or 10 * zfs_disk_repair_order{step=\"import\"} ^ 0 or 9 * (zfs_disk_drops > 0) ^ 0 or 8 * (zfs_vdev_errors_total{type=~\"read|write|checksum\"} > 0 or zfs_disk_earlier_errors > 0 or zfs_vdev_state{state=\"degraded\"} == 1) ^ 0 or 5 * (zfs_vdev_info and on (instance, pool, vdev) (ALERTS{alertname=~\"ZfsDiskSlow|ZfsDiskLagging\"} or gjallarhorn:alert:state{alertname=~\"ZfsDiskSlow|ZfsDiskLagging\",alert_state=\"fault\"})) ^ 0 or 4 * (zfs_vdev_state{vdev=~\"(.*/)?(spare|replacing)-[0-9]+/[^/]+\",state=\"online\"} == 1 and on (instance, pool) zfs_scan_active{function=\"resilver\"} == 1 or zfs_disk_repair_order{step=\"wait\",state=\"online\"}) ^ 0 or 3 * (zfs_vdev_info unless on (instance, pool, vdev) (zfs_vdev_state{state=\"online\"} == 1 unless on (job, instance) (gjallarhorn_source_up{role=\"smart\",source=\"timer\"} == 0 and on (job, instance, role) gjallarhorn_role_expected == 1))) ^ 0) * on (instance, pool, vdev) group_left (serial) topk by (instance, pool, vdev) (1, (zfs_disk_info{slot=~\".*-usb.*\"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info) or ignoring (serial) (zfs_disk_info{serial!=\"\"} or label_join(zfs_disk_info{serial=\"\"}, \"serial\", \"\", \"name\"))) and on (job, instance) up == 1 unless on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"}) or (15 * (smart_disk_gone_timestamp_seconds and on (instance, serial) (ALERTS{alertname=~\"SmartDiskGone\"} or gjallarhorn:alert:state{alertname=~\"SmartDiskGone\",alert_state=\"fault\"})) ^ 0 or 13 * (smart_disk_failing == 1 or smart_disk_info and on (serial) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskFailing\"}) ^ 0 or 12 * (smart_disk_errors_new{kind!=\"cable\"} > 0 or smart_disk_errors{kind=\"pending\"} > 0 or smart_disk_info and on (serial) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskBadSectors|SmartErrorsGrowing\"}) ^ 0 or 9 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartCableErrors\"} or gjallarhorn:alert:state{alertname=~\"SmartCableErrors\",alert_state=\"fault\"})) ^ 0 or 7 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartDiskWorn\"} or gjallarhorn:alert:state{alertname=~\"SmartDiskWorn\",alert_state=\"fault\"})) ^ 0 or 6 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartDiskHot\"} or gjallarhorn:alert:state{alertname=~\"SmartDiskHot\",alert_state=\"fault\"})) ^ 0 or 3 * (smart_disk_info unless on (instance, serial) (smart_disk_failing or smart_disk_state{state=\"unsupported\"}) or smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartReadingOld\"} or gjallarhorn:alert:state{alertname=~\"SmartReadingOld\",alert_state=\"fault\"}) or smart_disk_info and on (instance) gjallarhorn_source_up{source=~\"pool_stats|timer\"} == 0 or (smart_disk_info or topk by (instance, pool, vdev) (1, (zfs_disk_info{slot=~\".*-usb.*\"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info) or ignoring (serial) (zfs_disk_info{serial!=\"\"} or label_join(zfs_disk_info{serial=\"\"}, \"serial\", \"\", \"name\"))) and on (job, instance) up == 1 unless on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"})) unless on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) ^ 0 or (2 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartErrorsOld\"} or gjallarhorn:alert:state{alertname=~\"SmartErrorsOld\",alert_state=\"fault\"})) ^ 0 or 1 * ((topk by (instance, pool, vdev) (1, (zfs_disk_info{slot=~\".*-usb.*\"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info) or ignoring (serial) (zfs_disk_info{serial!=\"\"} or label_join(zfs_disk_info{serial=\"\"}, \"serial\", \"\", \"name\"))) and on (job, instance) up == 1 unless on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"}) or smart_disk_info) unless on (instance, serial) smart_disk_failing) ^ 0 or 0 * smart_disk_failing ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1)"
+    query: "max by (instance, serial) ((15 * (zfs_vdev_state{state=~\"removed|cant_open|closed\"} == 1 unless on (instance, pool, vdev) zfs_disk_repair_order{step=\"import\"}) ^ 0 or 14 * (zfs_vdev_state{state=\"faulted\"} == 1 or zfs_disk_earlier_errors{was=\"faulted\"} or zfs_disk_repair_order{step=~\"replace|reconnect|spared\",state=\"online\"}) ^ 0 or 13 * (zfs_disk_info{device!=\"\"} and on (instance, device) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskFailing\"}) ^ 0 or 12 * (zfs_disk_info{device!=\"\"} and on (instance, device) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskBadSectors\"}) ^ 0 or 11 * (zfs_vdev_state{state=\"offline\"} == 1) ^ 0 or 10 * zfs_disk_repair_order{step=\"import\"} ^ 0 or 9 * (zfs_disk_drops > 0) ^ 0 or 8 * (zfs_vdev_errors_total{type=~\"read|write|checksum\"} > 0 or zfs_disk_earlier_errors > 0 or zfs_vdev_state{state=\"degraded\"} == 1) ^ 0 or 5 * (zfs_vdev_info and on (instance, pool, vdev) (ALERTS{alertname=~\"ZfsDiskSlow|ZfsDiskLagging\"} or gjallarhorn:alert:state{alertname=~\"ZfsDiskSlow|ZfsDiskLagging\",alert_state=\"fault\"})) ^ 0 or 4 * (zfs_vdev_state{vdev=~\"(.*/)?(spare|replacing)-[0-9]+/[^/]+\",state=\"online\"} == 1 and on (instance, pool) zfs_scan_active{function=\"resilver\"} == 1 or zfs_disk_repair_order{step=\"wait\",state=\"online\"}) ^ 0 or 3 * (zfs_vdev_info unless on (instance, pool, vdev) (zfs_vdev_state{state=\"online\"} == 1 unless on (job, instance) (gjallarhorn_source_up{role=\"smart\",source=\"timer\"} == 0 and on (job, instance, role) gjallarhorn_role_expected == 1))) ^ 0) * on (instance, pool, vdev) group_left (serial) topk by (instance, pool, vdev) (1, (zfs_disk_info{slot=~\".*-usb.*\"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info) or ignoring (serial) (zfs_disk_info{serial!=\"\"} or label_join(zfs_disk_info{serial=\"\"}, \"serial\", \"\", \"name\"))) and on (job, instance) up == 1 and on (instance, pool, vdev) (timestamp(zfs_disk_info) >= on (job, instance) group_left () timestamp(up)) unless on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"}) or (15 * (smart_disk_gone_timestamp_seconds and on (instance, serial) (ALERTS{alertname=~\"SmartDiskGone\"} or gjallarhorn:alert:state{alertname=~\"SmartDiskGone\",alert_state=\"fault\"})) ^ 0 or 13 * (smart_disk_failing == 1 or smart_disk_info and on (serial) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskFailing\"}) ^ 0 or 12 * (smart_disk_errors_new{kind!=\"cable\"} > 0 or smart_disk_errors{kind=\"pending\"} > 0 or smart_disk_info and on (serial) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskBadSectors|SmartErrorsGrowing\"}) ^ 0 or 9 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartCableErrors\"} or gjallarhorn:alert:state{alertname=~\"SmartCableErrors\",alert_state=\"fault\"})) ^ 0 or 7 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartDiskWorn\"} or gjallarhorn:alert:state{alertname=~\"SmartDiskWorn\",alert_state=\"fault\"})) ^ 0 or 6 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartDiskHot\"} or gjallarhorn:alert:state{alertname=~\"SmartDiskHot\",alert_state=\"fault\"})) ^ 0 or 3 * (smart_disk_info unless on (instance, serial) (smart_disk_failing or smart_disk_state{state=\"unsupported\"}) or smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartReadingOld\"} or gjallarhorn:alert:state{alertname=~\"SmartReadingOld\",alert_state=\"fault\"}) or smart_disk_info and on (instance) gjallarhorn_source_up{source=~\"pool_stats|timer\"} == 0 or (smart_disk_info or topk by (instance, pool, vdev) (1, (zfs_disk_info{slot=~\".*-usb.*\"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info) or ignoring (serial) (zfs_disk_info{serial!=\"\"} or label_join(zfs_disk_info{serial=\"\"}, \"serial\", \"\", \"name\"))) and on (job, instance) up == 1 and on (instance, pool, vdev) (timestamp(zfs_disk_info) >= on (job, instance) group_left () timestamp(up)) unless on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"})) unless on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) ^ 0 or (2 * (smart_disk_info and on (instance, serial) (ALERTS{alertname=~\"SmartErrorsOld\"} or gjallarhorn:alert:state{alertname=~\"SmartErrorsOld\",alert_state=\"fault\"})) ^ 0 or 1 * ((topk by (instance, pool, vdev) (1, (zfs_disk_info{slot=~\".*-usb.*\"} * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info) or ignoring (serial) (zfs_disk_info{serial!=\"\"} or label_join(zfs_disk_info{serial=\"\"}, \"serial\", \"\", \"name\"))) and on (job, instance) up == 1 and on (instance, pool, vdev) (timestamp(zfs_disk_info) >= on (job, instance) group_left () timestamp(up)) unless on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"}) or smart_disk_info) unless on (instance, serial) smart_disk_failing) ^ 0 or 0 * smart_disk_failing ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1)"
     named: []
     codes:
-      "15": {"mark":"lost","verdict":"critical","word":"gone"}
-      "14": {"mark":"lost","verdict":"critical","word":"faulted"}
-      "13": {"mark":"fails","verdict":"critical","word":"failing"}
+      "15": {"mark":"lost","verdict":"warning","word":"gone"}
+      "14": {"mark":"lost","verdict":"warning","word":"faulted"}
+      "13": {"mark":"fails","verdict":"warning","word":"failing"}
       "12": {"mark":"warns","verdict":"warning","word":"bad sectors"}
       "11": {"mark":"warns","verdict":"warning","word":"offline"}
       "10": {"mark":"warns","verdict":"warning","word":"renamed"}
@@ -170,59 +185,64 @@ kinds:
       "1": {"mark":"unsure","verdict":"healthy","word":"no SMART"}
       "0": {"mark":"works","verdict":"healthy","word":"ok"}
   host:
-    query: "(sum by (instance) (1000 + max by (instance) (13 * (max by (instance) (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"}) == 0) ^ 0 or 12 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskFull\"} ^ 0 or 11 * (ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskMissing\"} and on (instance) host_filesystem_broken) ^ 0 or 10 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskMissing\"} ^ 0 or 9 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskReadOnly\"} ^ 0 or 8 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskFilling|HostInodesLow\"} ^ 0 or 7 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostMemoryLow|HostOutOfMemory\"} ^ 0 or 6 * (rpi_throttle_active{condition=\"under_voltage\"} == 1 and on (job, instance) up == 1 or ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"PiUnderVoltage\"}) ^ 0 or 5 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostTooHot|PiTooHot\"} ^ 0 or 4 * (((smart_disk_failing == 1 or smart_disk_errors_new{kind!=\"cable\"} > 0 or smart_disk_errors{kind=\"pending\"} > 0) and on (job, instance) up == 1) unless on (instance, serial) zfs_disk_info) ^ 0 or 3 * (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"} == 0) ^ 0 or 2 * (((gjallarhorn_source_up == 0 or time() - gjallarhorn_source_last_success_timestamp_seconds > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_up)) and on (job, instance, role) gjallarhorn_role_expected{role=~\"host|smart|pi\"} == 1) unless ignoring (state) (gjallarhorn_source_state{role!~\"zfs|backup\",state=~\"absent|unsupported\"} == 1 unless ignoring (state) gjallarhorn_source_last_success_timestamp_seconds or gjallarhorn_source_state{role=\"pi\",source=\"tag\",state=\"denied\"} == 1 and on (job, instance) gjallarhorn_source_up{role=\"pi\",source=\"gencmd\"} == 1) or (smart_disk_info unless on (instance, serial) (smart_disk_failing or smart_disk_state{state=\"unsupported\"})) unless on (instance, serial) zfs_disk_info) ^ 0 or 1 * (last_over_time(up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-backup\"}[12h]) unless on (instance) up{job=~\".*gjallarhorn-exporter.*\"}) ^ 0 or (0 * (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"} == 1) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"}) or on (instance) 1 * group by (instance) (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"})) or label_replace(max by (instance) (label_replace(up{job=~\".*gjallarhorn-exporter.*|.*node.*\"}, \"host\", \"$1\", \"instance\", \"(.+?)(:[0-9]+)?\") ^ 0 * on (host) group_left () max by (host) (label_replace(0.5 * gjallarhorn:alert:state{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",severity!~\"info|none\"} or 0 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alert_state=\"fault\",severity!=\"info\"} ^ 0, \"host\", \"$1\", \"instance\", \"(.+?)(:[0-9]+)?\") unless on (instance, pool) (zfs_pool_expected unless zfs_pool_removed_timestamp_seconds) unless on (instance, target) backup_target_info unless on (cluster) quorum_voters or label_join(0.5 * gjallarhorn:alert:state{cluster!=\"\",node!=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{cluster!=\"\",node!=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{cluster!=\"\",node!=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{cluster!=\"\",node!=\"\",severity!~\"info|none\"} or 0 * ALERTS{cluster!=\"\",node!=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{cluster!=\"\",node!=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0, \"host\", \"\", \"node\"))), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0) unless on (instance) ((gjallarhorn_role_expected{role=~\"backup|house\"} == 1 or up{job=~\".*gjallarhorn-exporter-backup\"}) unless on (instance) (gjallarhorn_role_expected{role!~\"backup|house\"} == 1 or up{job=~\".*node.*\"} or up{job=~\".*gjallarhorn-exporter\"} == 0) or up{job=~\".*gjallarhorn-exporter.*|.*node.*\"} unless on (instance) last_over_time(up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-backup\"}[12h]))"
+    query: "(sum by (instance) (1000 + max by (instance) (14 * (max by (instance) (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"}) == 0) ^ 0 or 13 * (ALERTS{severity=~\"critical|warning\",alertname=~\"HostDiskFull\"} or gjallarhorn:alert:state{alertname=~\"HostDiskFull\",alert_state=\"fault\"} unless on (instance, alertname) ALERTS) ^ 0 or 12 * (ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskMissing\"} and on (instance) host_filesystem_broken) ^ 0 or 11 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskMissing\"} ^ 0 or 10 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostDiskReadOnly\"} ^ 0 or 9 * (ALERTS{severity=~\"critical|warning\",alertname=~\"HostDiskFilling|HostInodesLow\"} or gjallarhorn:alert:state{alertname=~\"HostDiskFilling|HostInodesLow\",alert_state=\"fault\"} unless on (instance, alertname) ALERTS) ^ 0 or 8 * (ALERTS{severity=~\"critical|warning\",alertname=~\"HostMemoryLow|HostOutOfMemory\"} or gjallarhorn:alert:state{alertname=~\"HostMemoryLow|HostOutOfMemory\",alert_state=\"fault\"} unless on (instance, alertname) ALERTS) ^ 0 or 7 * (rpi_throttle_active{condition=\"under_voltage\"} == 1 and on (job, instance) up == 1 or ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"PiUnderVoltage\"}) ^ 0 or 6 * ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"HostTooHot|PiTooHot\"} ^ 0 or 5 * (((smart_disk_failing == 1 or smart_disk_errors_new{kind!=\"cable\"} > 0 or smart_disk_errors{kind=\"pending\"} > 0) and on (job, instance) up == 1) unless on (instance, serial) zfs_disk_info) ^ 0 or 4 * (label_replace(up{job=~\".*gjallarhorn-exporter.*|.*node.*\"}, \"host\", \"$1\", \"instance\", \"(.+?)(:[0-9]+)?\") and on (host) label_join(max by (cluster, node) (quorum_peer_up and on (job, instance) up == 1) == 0, \"host\", \"\", \"node\")) ^ 0 or 3 * (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"} == 0) ^ 0 or 2 * (((gjallarhorn_source_up == 0 or time() - gjallarhorn_source_last_success_timestamp_seconds > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_up)) and on (job, instance, role) gjallarhorn_role_expected{role=~\"host|smart|pi\"} == 1) unless ignoring (state) (gjallarhorn_source_state{role!~\"zfs|backup\",state=~\"absent|unsupported\"} == 1 unless ignoring (state) gjallarhorn_source_last_success_timestamp_seconds or gjallarhorn_source_state{role=\"pi\",source=\"tag\",state=\"denied\"} == 1 and on (job, instance) gjallarhorn_source_up{role=\"pi\",source=\"gencmd\"} == 1) or (smart_disk_info unless on (instance, serial) (smart_disk_failing or smart_disk_state{state=\"unsupported\"})) unless on (instance, serial) zfs_disk_info) ^ 0 or 1 * (last_over_time(up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-backup\"}[12h]) unless on (instance) up{job=~\".*gjallarhorn-exporter.*\"}) ^ 0 or (0 * (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"} == 1) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"}) or on (instance) 1 * group by (instance) (up{job=~\".*gjallarhorn-exporter.*|.*node.*\"})) or label_replace(max by (instance) (label_replace(up{job=~\".*gjallarhorn-exporter.*|.*node.*\"}, \"host\", \"$1\", \"instance\", \"(.+?)(:[0-9]+)?\") ^ 0 * on (host) group_left () max by (host) (label_replace(0.5 * gjallarhorn:alert:state{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",severity!~\"info|none\"} or 0 * ALERTS{instance!=\"\",ups=\"\",type!~\"claim|dataset\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{instance!=\"\",ups=\"\",type!~\"claim|dataset\",alert_state=\"fault\",severity!=\"info\"} ^ 0, \"host\", \"$1\", \"instance\", \"(.+?)(:[0-9]+)?\") unless on (instance, pool) (zfs_pool_expected unless zfs_pool_removed_timestamp_seconds) unless on (instance, target) backup_target_info unless on (cluster) quorum_voters or label_join(0.5 * gjallarhorn:alert:state{cluster!=\"\",node!=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{cluster!=\"\",node!=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{cluster!=\"\",node!=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{cluster!=\"\",node!=\"\",severity!~\"info|none\"} or 0 * ALERTS{cluster!=\"\",node!=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{cluster!=\"\",node!=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0, \"host\", \"\", \"node\"))), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0) unless on (instance) ((gjallarhorn_role_expected{role=~\"backup|house\"} == 1 or up{job=~\".*gjallarhorn-exporter-backup\"}) unless on (instance) (gjallarhorn_role_expected{role!~\"backup|house\"} == 1 or up{job=~\".*node.*\"} or up{job=~\".*gjallarhorn-exporter\"} == 0) or up{job=~\".*gjallarhorn-exporter.*|.*node.*\"} unless on (instance) last_over_time(up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-backup\"}[12h]))"
     named: []
     codes:
-      "13": {"mark":"warns","verdict":"warning","word":"no answer"}
-      "13.5": {"mark":"warns","verdict":"warning","word":"no answer"}
-      "113": {"mark":"warns","verdict":"warning","word":"no answer"}
-      "213": {"mark":"warns","verdict":"warning","word":"no answer"}
-      "313": {"mark":"lost","verdict":"critical","word":"no answer"}
-      "12": {"mark":"warns","verdict":"warning","word":"disk full"}
-      "12.5": {"mark":"warns","verdict":"warning","word":"disk full"}
-      "112": {"mark":"warns","verdict":"warning","word":"disk full"}
-      "212": {"mark":"warns","verdict":"warning","word":"disk full"}
-      "312": {"mark":"lost","verdict":"critical","word":"disk full"}
-      "11": {"mark":"warns","verdict":"warning","word":"I/O errors"}
-      "11.5": {"mark":"warns","verdict":"warning","word":"I/O errors"}
-      "111": {"mark":"warns","verdict":"warning","word":"I/O errors"}
-      "211": {"mark":"warns","verdict":"warning","word":"I/O errors"}
-      "311": {"mark":"lost","verdict":"critical","word":"I/O errors"}
-      "10": {"mark":"warns","verdict":"warning","word":"not mounted"}
-      "10.5": {"mark":"warns","verdict":"warning","word":"not mounted"}
-      "110": {"mark":"warns","verdict":"warning","word":"not mounted"}
-      "210": {"mark":"warns","verdict":"warning","word":"not mounted"}
-      "310": {"mark":"lost","verdict":"critical","word":"not mounted"}
-      "9": {"mark":"warns","verdict":"warning","word":"read-only"}
-      "9.5": {"mark":"warns","verdict":"warning","word":"read-only"}
-      "109": {"mark":"warns","verdict":"warning","word":"read-only"}
-      "209": {"mark":"warns","verdict":"warning","word":"read-only"}
-      "309": {"mark":"lost","verdict":"critical","word":"read-only"}
-      "8": {"mark":"warns","verdict":"warning","word":"disk low"}
-      "8.5": {"mark":"warns","verdict":"warning","word":"disk low"}
-      "108": {"mark":"warns","verdict":"warning","word":"disk low"}
-      "208": {"mark":"warns","verdict":"warning","word":"disk low"}
-      "308": {"mark":"lost","verdict":"critical","word":"disk low"}
-      "7": {"mark":"warns","verdict":"warning","word":"RAM low"}
-      "7.5": {"mark":"warns","verdict":"warning","word":"RAM low"}
-      "107": {"mark":"warns","verdict":"warning","word":"RAM low"}
-      "207": {"mark":"warns","verdict":"warning","word":"RAM low"}
-      "307": {"mark":"lost","verdict":"critical","word":"RAM low"}
-      "6": {"mark":"warns","verdict":"warning","word":"weak power supply"}
-      "6.5": {"mark":"warns","verdict":"warning","word":"weak power supply"}
-      "106": {"mark":"warns","verdict":"warning","word":"weak power supply"}
-      "206": {"mark":"warns","verdict":"warning","word":"weak power supply"}
-      "306": {"mark":"lost","verdict":"critical","word":"weak power supply"}
-      "5": {"mark":"warns","verdict":"warning","word":"too hot"}
-      "5.5": {"mark":"warns","verdict":"warning","word":"too hot"}
-      "105": {"mark":"warns","verdict":"warning","word":"too hot"}
-      "205": {"mark":"warns","verdict":"warning","word":"too hot"}
-      "305": {"mark":"lost","verdict":"critical","word":"too hot"}
-      "4": {"mark":"warns","verdict":"warning","word":"disk fault"}
-      "4.5": {"mark":"warns","verdict":"warning","word":"disk fault"}
-      "104": {"mark":"warns","verdict":"warning","word":"disk fault"}
-      "204": {"mark":"warns","verdict":"warning","word":"disk fault"}
-      "304": {"mark":"lost","verdict":"critical","word":"disk fault"}
+      "14": {"mark":"warns","verdict":"warning","word":"no answer"}
+      "14.5": {"mark":"warns","verdict":"warning","word":"no answer"}
+      "114": {"mark":"warns","verdict":"warning","word":"no answer"}
+      "214": {"mark":"warns","verdict":"warning","word":"no answer"}
+      "314": {"mark":"lost","verdict":"critical","word":"no answer"}
+      "13": {"mark":"warns","verdict":"warning","word":"disk full"}
+      "13.5": {"mark":"warns","verdict":"warning","word":"disk full"}
+      "113": {"mark":"warns","verdict":"warning","word":"disk full"}
+      "213": {"mark":"warns","verdict":"warning","word":"disk full"}
+      "313": {"mark":"lost","verdict":"critical","word":"disk full"}
+      "12": {"mark":"warns","verdict":"warning","word":"I/O errors"}
+      "12.5": {"mark":"warns","verdict":"warning","word":"I/O errors"}
+      "112": {"mark":"warns","verdict":"warning","word":"I/O errors"}
+      "212": {"mark":"warns","verdict":"warning","word":"I/O errors"}
+      "312": {"mark":"lost","verdict":"critical","word":"I/O errors"}
+      "11": {"mark":"warns","verdict":"warning","word":"not mounted"}
+      "11.5": {"mark":"warns","verdict":"warning","word":"not mounted"}
+      "111": {"mark":"warns","verdict":"warning","word":"not mounted"}
+      "211": {"mark":"warns","verdict":"warning","word":"not mounted"}
+      "311": {"mark":"lost","verdict":"critical","word":"not mounted"}
+      "10": {"mark":"warns","verdict":"warning","word":"read-only"}
+      "10.5": {"mark":"warns","verdict":"warning","word":"read-only"}
+      "110": {"mark":"warns","verdict":"warning","word":"read-only"}
+      "210": {"mark":"warns","verdict":"warning","word":"read-only"}
+      "310": {"mark":"lost","verdict":"critical","word":"read-only"}
+      "9": {"mark":"warns","verdict":"warning","word":"disk low"}
+      "9.5": {"mark":"warns","verdict":"warning","word":"disk low"}
+      "109": {"mark":"warns","verdict":"warning","word":"disk low"}
+      "209": {"mark":"warns","verdict":"warning","word":"disk low"}
+      "309": {"mark":"lost","verdict":"critical","word":"disk low"}
+      "8": {"mark":"warns","verdict":"warning","word":"RAM low"}
+      "8.5": {"mark":"warns","verdict":"warning","word":"RAM low"}
+      "108": {"mark":"warns","verdict":"warning","word":"RAM low"}
+      "208": {"mark":"warns","verdict":"warning","word":"RAM low"}
+      "308": {"mark":"lost","verdict":"critical","word":"RAM low"}
+      "7": {"mark":"warns","verdict":"warning","word":"weak power supply"}
+      "7.5": {"mark":"warns","verdict":"warning","word":"weak power supply"}
+      "107": {"mark":"warns","verdict":"warning","word":"weak power supply"}
+      "207": {"mark":"warns","verdict":"warning","word":"weak power supply"}
+      "307": {"mark":"lost","verdict":"critical","word":"weak power supply"}
+      "6": {"mark":"warns","verdict":"warning","word":"too hot"}
+      "6.5": {"mark":"warns","verdict":"warning","word":"too hot"}
+      "106": {"mark":"warns","verdict":"warning","word":"too hot"}
+      "206": {"mark":"warns","verdict":"warning","word":"too hot"}
+      "306": {"mark":"lost","verdict":"critical","word":"too hot"}
+      "5": {"mark":"warns","verdict":"warning","word":"disk fault"}
+      "5.5": {"mark":"warns","verdict":"warning","word":"disk fault"}
+      "105": {"mark":"warns","verdict":"warning","word":"disk fault"}
+      "205": {"mark":"warns","verdict":"warning","word":"disk fault"}
+      "305": {"mark":"lost","verdict":"critical","word":"disk fault"}
+      "4": {"mark":"warns","verdict":"warning","word":"member down"}
+      "4.5": {"mark":"warns","verdict":"warning","word":"member down"}
+      "104": {"mark":"warns","verdict":"warning","word":"member down"}
+      "204": {"mark":"warns","verdict":"warning","word":"member down"}
+      "304": {"mark":"lost","verdict":"critical","word":"member down"}
       "3": {"mark":"warns","verdict":"warning","word":"partly up"}
       "3.5": {"mark":"warns","verdict":"warning","word":"partly up"}
       "103": {"mark":"warns","verdict":"warning","word":"partly up"}
@@ -230,19 +250,19 @@ kinds:
       "303": {"mark":"lost","verdict":"critical","word":"partly up"}
       "2": {"mark":"unsure","verdict":"unknown","word":"not all is read"}
       "2.5": {"mark":"unsure","verdict":"unknown","word":"not all is read"}
-      "102": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "202": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "302": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "102": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "202": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "302": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "1": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"up"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
   network:
     query: "sum by (layer) (1000 + max by (layer) (3 * (max by (layer) ((house_probe_success{layer=~\"gateway|internet|dns\"} or probe_success{layer=~\"gateway|internet|dns\"}) and on (job, instance) up == 1) == 0 unless on (layer) label_replace(max by (layer) ((house_probe_success{layer=~\"internet\"} or probe_success{layer=~\"internet\"}) and on (job, instance) up == 1) == 1, \"layer\", \"gateway\", \"\", \"\")) ^ 0 or (1 * (max by (layer) ((house_probe_success{layer=~\"gateway|internet|dns\"} or probe_success{layer=~\"gateway|internet|dns\"}) and on (job, instance) up == 1) == 0) ^ 0 or 0 * (max by (layer) ((house_probe_success{layer=~\"gateway|internet|dns\"} or probe_success{layer=~\"gateway|internet|dns\"}) and on (job, instance) up == 1) == 1) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"}) or on (layer) 2 * group by (layer) (last_over_time(house_probe_success{layer=~\"gateway|internet|dns\"}[12h]) or max by (layer) ((house_probe_success{layer=~\"gateway|internet|dns\"} or probe_success{layer=~\"gateway|internet|dns\"}) and on (job, instance) up == 1))) or label_replace(max by (layer) (label_replace(label_replace(label_replace(0.5 * gjallarhorn:alert:state{alertname=~\"GatewayDown|InternetDown|DnsDown\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{alertname=~\"GatewayDown|InternetDown|DnsDown\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{alertname=~\"GatewayDown|InternetDown|DnsDown\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{alertname=~\"GatewayDown|InternetDown|DnsDown\",severity!~\"info|none\"} or 0 * ALERTS{alertname=~\"GatewayDown|InternetDown|DnsDown\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{alertname=~\"GatewayDown|InternetDown|DnsDown\",alert_state=\"fault\",severity!=\"info\"} ^ 0, \"layer\", \"gateway\", \"alertname\", \"Gateway.*\"), \"layer\", \"internet\", \"alertname\", \"Internet.*\"), \"layer\", \"dns\", \"alertname\", \"Dns.*\")), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
     named: ["GatewayDown","InternetDown","DnsDown"]
@@ -254,19 +274,19 @@ kinds:
       "303": {"mark":"lost","verdict":"critical","word":"down"}
       "2": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "2.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "102": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "202": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "302": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "102": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "202": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "302": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "1": {"mark":"unsure","verdict":"healthy","word":"ignores pings"}
-      "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "1.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"works"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
   pool:
     query: "(sum by (instance, pool) (1000 + max by (instance, pool) ((15 * (zfs_pool_state{state!~\"online|degraded|suspended|unavail|faulted|offline|removed\"} == 1) ^ 0 or 14 * (zfs_pool_state{state=\"removed\"} == 1) ^ 0 or 13 * (zfs_pool_state{state=\"faulted\"} == 1) ^ 0 or 12 * (zfs_pool_state{state=\"unavail\"} == 1) ^ 0 or 11 * (zfs_pool_state{state=\"suspended\"} == 1) ^ 0 or 10 * (zfs_pool_imported == 0 unless zfs_pool_removed_timestamp_seconds) ^ 0 or 9 * ((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds) > 60) ^ 0 or 8 * (zfs_pool_data_errors > 0) ^ 0 or 7 * (zfs_pool_expected and on (instance, pool) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"ZfsPoolFull\"}) ^ 0 or 6 * (zfs_pool_state{state=\"degraded\"} == 1) ^ 0 or 5 * (zfs_pool_removed_timestamp_seconds and zfs_pool_imported == 0) ^ 0 or 4 * (zfs_vdev_state{state!=\"online\"} == 1 unless on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"} or zfs_vdev_errors_total{type=~\"read|write|checksum\"} > 0 or zfs_disk_earlier_errors > 0 or zfs_disk_drops > 0 or zfs_disk_info and on (instance, serial) (smart_disk_failing == 1 or smart_disk_errors_new{kind!=\"cable\"} > 0 or smart_disk_errors{kind=\"pending\"} > 0) or zfs_disk_info{serial!=\"\"} and on (serial) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskFailing|DiskBadSectors\"} or zfs_disk_info{device!=\"\"} and on (instance, device) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\"DiskFailing|DiskBadSectors\"} or zfs_pool_expected and on (instance, pool) ALERTS{alertstate=\"firing\",severity=~\"critical|warning\",alertname=~\".*\",vdev!=\"\"}) ^ 0 or 3 * (zfs_pool_state{state=\"offline\"} == 1) ^ 0 or 2 * (zfs_pool_expected and on (job, instance) (gjallarhorn_source_up{role=\"smart\",source=\"timer\"} == 0 and on (job, instance, role) gjallarhorn_role_expected == 1) or zfs_disk_info and on (instance, serial) (smart_disk_info unless on (instance, serial) (smart_disk_failing or smart_disk_state{state=\"unsupported\"}))) ^ 0 or 1 * (zfs_pool_expected and on (job, instance) gjallarhorn_source_up{role=\"zfs\",source=\"pool_stats\",item=\"\"} == 0 or label_join(gjallarhorn_source_up{role=\"zfs\",source=\"pool_stats\"} == 0, \"pool\", \"\", \"item\") and on (instance, pool) zfs_pool_expected or zfs_pool_expected and (last_over_time(zfs_pool_available_bytes[12h]) unless zfs_pool_available_bytes)) ^ 0 or (0 * (zfs_pool_state{state=\"online\"} == 1) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1 or on (instance, pool) 1 * group by (instance, pool) (last_over_time(zfs_pool_expected[12h]))) or label_replace(max by (instance, pool) (0.5 * gjallarhorn:alert:state{pool!=\"\",type!~\"claim|dataset\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{pool!=\"\",type!~\"claim|dataset\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{pool!=\"\",type!~\"claim|dataset\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{pool!=\"\",type!~\"claim|dataset\",severity!~\"info|none\"} or 0 * ALERTS{pool!=\"\",type!~\"claim|dataset\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{pool!=\"\",type!~\"claim|dataset\",alert_state=\"fault\",severity!=\"info\"} ^ 0), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0) unless on (instance, pool) zfs_pool_removed_timestamp_seconds"
     named: []
@@ -333,24 +353,24 @@ kinds:
       "304": {"mark":"lost","verdict":"critical","word":"disk fault"}
       "3": {"mark":"unsure","verdict":"unknown","word":"OFFLINE"}
       "3.5": {"mark":"unsure","verdict":"unknown","word":"OFFLINE"}
-      "103": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "203": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "303": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "103": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "203": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "303": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "2": {"mark":"unsure","verdict":"unknown","word":"SMART not read"}
       "2.5": {"mark":"unsure","verdict":"unknown","word":"SMART not read"}
-      "102": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "202": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "302": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "102": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "202": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "302": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "1": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"ONLINE"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
   ups:
     query: "sum by (ups) (1000 + max by (ups) ((5 * ((house_ups_status{status=\"OB\"} or network_ups_tools_ups_status{flag=\"OB\"} or nut_ups_status{status=\"OB\"}) == 1 unless on (ups) house_ups_status{status=\"CAL\"} == 1) ^ 0 or 4 * ((house_ups_status{status=\"OFF\"} or network_ups_tools_ups_status{flag=\"OFF\"} or nut_ups_status{status=\"OFF\"}) == 1) ^ 0 or 3 * ((house_ups_status{status=\"OVER\"} or network_ups_tools_ups_status{flag=\"OVER\"} or nut_ups_status{status=\"OVER\"}) == 1) ^ 0 or 2 * ((house_ups_status{status=\"BYPASS\"} or network_ups_tools_ups_status{flag=\"BYPASS\"} or nut_ups_status{status=\"BYPASS\"}) == 1) ^ 0 or (0 * (house_ups_status or network_ups_tools_ups_status or nut_ups_status) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"})) and on (job, instance) up == 1 or on (ups) 1 * group by (ups) (last_over_time(house_ups_up[12h]) or house_ups_status{status=\"OB\"} or network_ups_tools_ups_status{flag=\"OB\"} or nut_ups_status{status=\"OB\"})) or label_replace(max by (ups) (0.5 * gjallarhorn:alert:state{ups!=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{ups!=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{ups!=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{ups!=\"\",severity!~\"info|none\"} or 0 * ALERTS{ups!=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{ups!=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0 or (0.5 * gjallarhorn:alert:state{alertname=~\"MainsLost|UpsNotProtecting|UpsBatteryLow|UpsBatteryOld\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{alertname=~\"MainsLost|UpsNotProtecting|UpsBatteryLow|UpsBatteryOld\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{alertname=~\"MainsLost|UpsNotProtecting|UpsBatteryLow|UpsBatteryOld\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{alertname=~\"MainsLost|UpsNotProtecting|UpsBatteryLow|UpsBatteryOld\",severity!~\"info|none\"} or 0 * ALERTS{alertname=~\"MainsLost|UpsNotProtecting|UpsBatteryLow|UpsBatteryOld\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{alertname=~\"MainsLost|UpsNotProtecting|UpsBatteryLow|UpsBatteryOld\",alert_state=\"fault\",severity!=\"info\"} ^ 0)), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
     named: ["MainsLost","UpsNotProtecting","UpsBatteryLow","UpsBatteryOld"]
@@ -377,14 +397,14 @@ kinds:
       "302": {"mark":"lost","verdict":"critical","word":"on bypass"}
       "1": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"mains"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
   website:
     query: "sum by (target) (1000 + max by (target) (3 * (max by (target) ((house_probe_success{layer=~\"web|tcp\"} or label_replace(probe_success{layer=\"web\"}, \"target\", \"$1\", \"instance\", \"(?:https?://)?(.+)\")) and on (job, instance) up == 1) == 0) ^ 0 or 2 * (house_website_login_only and on (job, instance) up == 1) ^ 0 or (0 * (((house_probe_success{layer=~\"web|tcp\"} or label_replace(probe_success{layer=\"web\"}, \"target\", \"$1\", \"instance\", \"(?:https?://)?(.+)\")) and on (job, instance) up == 1) == 1) ^ 0) and on () ((gjallarhorn:alert:state{alertname=\"Watchdog\",alert_state=\"fault\"} or prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}) and on () ALERTS{alertname=\"Watchdog\",alertstate=\"firing\",severity=\"info\"}) or on (target) 1 * group by (target) ((last_over_time(house_probe_success{layer=~\"web|tcp\"}[12h]) or last_over_time(house_website_login_only[12h])) unless on (job, instance) ((house_probe_success{layer=~\"web|tcp\"} or label_replace(probe_success{layer=\"web\"}, \"target\", \"$1\", \"instance\", \"(?:https?://)?(.+)\") or house_website_login_only) and on (job, instance) up == 1) or house_probe_success{layer=~\"web|tcp\"} or label_replace(probe_success{layer=\"web\"}, \"target\", \"$1\", \"instance\", \"(?:https?://)?(.+)\"))) or label_replace(max by (target) (0.5 * gjallarhorn:alert:state{target!=\"\",instance=\"\",alert_state=\"no_data\",severity!=\"info\"} ^ 0 or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (300 * ALERTS{target!=\"\",instance=\"\",alertstate=\"firing\",severity=\"critical\"} or 200 * ALERTS{target!=\"\",instance=\"\",alertstate=\"firing\",severity!~\"info|none\"} or 100 * ALERTS{target!=\"\",instance=\"\",severity!~\"info|none\"} or 0 * ALERTS{target!=\"\",instance=\"\",default_severity!=\"\"}) or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) 100 * gjallarhorn:alert:state{target!=\"\",instance=\"\",alert_state=\"fault\",severity!=\"info\"} ^ 0), \"of\", \"alerts\", \"\", \"\")) - 1000 >= 0"
     named: []
@@ -396,16 +416,16 @@ kinds:
       "303": {"mark":"lost","verdict":"critical","word":"down"}
       "2": {"mark":"unsure","verdict":"unknown","word":"login only"}
       "2.5": {"mark":"unsure","verdict":"unknown","word":"login only"}
-      "102": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "202": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "302": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "102": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "202": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "302": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "1": {"mark":"unsure","verdict":"unknown","word":"no data"}
       "1.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "101": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "201": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "301": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "101": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "201": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "301": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}
       "0": {"mark":"works","verdict":"healthy","word":"up"}
-      "0.5": {"mark":"unsure","verdict":"unknown","word":"no data"}
-      "100": {"mark":"warns","verdict":"warning","word":"no alert yet"}
-      "200": {"mark":"warns","verdict":"warning","word":"has an alert"}
-      "300": {"mark":"lost","verdict":"critical","word":"has an alert"}
+      "0.5": {"mark":"unsure","of_alert":true,"verdict":"unknown","word":"awaits proof"}
+      "100": {"mark":"warns","of_alert":true,"verdict":"warning","word":"no alert yet"}
+      "200": {"mark":"warns","of_alert":true,"verdict":"warning","word":"has an alert"}
+      "300": {"mark":"lost","of_alert":true,"verdict":"critical","word":"has an alert"}

@@ -26,8 +26,9 @@ const NUMBERS: [(&str, &str); 4] = [
 /// A spare in use has a second place in its vdev.
 fn places(classes: &str) -> String {
     let on = "on (instance, pool, vdev)";
+    let disks = named::latest("zfs_disk_info", "zfs_disk_info");
     format!(
-        "zfs_disk_info and {on} \
+        "{disks} and {on} \
          (zfs_vdev_info{{disk!=\"\",class{classes}}} unless {on} zfs_vdev_aux{{reason=\"spared\"}})"
     )
 }
@@ -37,7 +38,11 @@ pub(super) fn queries() -> impl Iterator<Item = (String, String)> {
     let (in_use, spare) = (places("!=\"spare\""), places("=\"spare\""));
     let smart = "smart_disk_info or on (instance, serial) smart_disk_gone_timestamp_seconds";
     let taken = "zfs_disk_info and on (instance, pool, vdev) zfs_vdev_aux{reason=\"spared\"}";
+    // For as long as its pools stay.
+    let away = "(last_over_time(zfs_disk_info[12h]) or last_over_time(smart_disk_info[12h])) \
+        unless on (job, instance) up == 1";
     let lists = [
+        ("away", away.into()),
         ("taken", taken.into()),
         ("in use", in_use),
         ("spare", spare),
@@ -72,7 +77,7 @@ pub(crate) struct Disk {
 pub(crate) struct Disks(pub(crate) Vec<Disk>);
 
 impl Disks {
-    /// The disks that have a verdict. Those of a host that does not answer have none.
+    /// The disks that have a verdict. Those of a host that does not answer are not known.
     pub(super) fn of(answer: &Named) -> Disks {
         let mut verdicts = BTreeMap::new();
         for (series, judged) in verdicts::Kind::Disk.all(answer) {
@@ -81,9 +86,11 @@ impl Disks {
         }
 
         let mut disks = BTreeMap::new();
-        for name in ["in use", "spare", "taken", "smart"] {
+        for name in ["in use", "spare", "taken", "away", "smart"] {
+            let is_away = name == "away";
+            let smart = answer.all(if is_away { name } else { "smart" });
             for series in answer.all(name) {
-                let serial = serial(series, answer.all("smart"));
+                let serial = serial(series, smart);
                 // As in the verdict, a disk without a serial number is known by its name.
                 let identity = if serial.is_empty() {
                     series.label("name")
@@ -91,7 +98,7 @@ impl Disks {
                     serial
                 };
                 let key = (key(series).0, identity);
-                if let Some(verdict) = verdicts.get(&key) {
+                if let Some(verdict) = verdicts.get(&key).or(is_away.then_some(&Judged::NO_DATA)) {
                     let new = || Disk::new(series, serial, *verdict);
                     disks.entry(key).or_insert_with(new).add(series);
                 }
@@ -110,6 +117,18 @@ impl Disks {
         let mut disks: Vec<Disk> = disks.into_values().collect();
         disks.sort_by_key(|disk| (disk.is_spare, disk.bay.parse().unwrap_or(u32::MAX)));
         Disks(disks)
+    }
+
+    /// The same disks when nothing is known about them.
+    pub(super) fn unknown(&self) -> Disks {
+        let unknown = |disk: &Disk| Disk {
+            is_spare: false,
+            is_taken: false,
+            verdict: Judged::NO_DATA,
+            numbers: BTreeMap::new(),
+            ..disk.clone()
+        };
+        Disks(self.0.iter().map(unknown).collect())
     }
 
     /// The disks of a tile: those of a pool, or those of a host that are in no pool.
@@ -218,8 +237,11 @@ fn serial<'a>(series: &'a Series, smart: &'a [Series]) -> &'a str {
     let is_same = |one: &&Series| {
         ["instance", "device"].map(|name| one.label(name) == series.label(name)) == [true; 2]
     };
+    let mut smart = smart
+        .iter()
+        .filter(|one| one.label("__name__") != "zfs_disk_info");
     if series.label("slot").contains("-usb")
-        && let Some(smart) = smart.iter().find(is_same)
+        && let Some(smart) = smart.find(is_same)
     {
         return smart.label("serial");
     }

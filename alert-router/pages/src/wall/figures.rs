@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use gjallarhorn_daemon::api::prometheus::Series;
 
-use super::named::{self, Named, fresh};
+use super::named::{self, Named, fresh, latest};
 use super::tile::{Kind, Tile};
 
 /// The name of the forecast, which is asked for less often.
@@ -125,18 +125,26 @@ impl Figure {
         let age = fresh("time() - (backup_last_success_timestamp_seconds > 0)");
         let without_one = "backup_last_success_timestamp_seconds == 0";
         let lost = "on (job, instance, target, item) backup_lost_total > 0";
+        let now = |metric| latest(metric, metric);
+        let data = |states| {
+            let query = format!("backup_data_state{{state=~\"{states}\"}} == 1");
+            latest(&query, "backup_data_state")
+        };
         Some(match self {
-            Figure::Tolerated => fresh("zfs_pool_redundancy_remaining"),
-            Figure::Used => fresh("1 - zfs_pool_available_bytes / zfs_pool_usable_bytes"),
+            Figure::Tolerated => now("zfs_pool_redundancy_remaining"),
+            Figure::Used => latest(
+                "1 - zfs_pool_available_bytes / zfs_pool_usable_bytes",
+                "zfs_pool_usable_bytes",
+            ),
             Figure::FullIn => return None,
             Figure::LastState => {
                 "last_over_time(zfs_pool_state{state=~\"degraded|suspended\"}[12h]) == 1".to_owned()
             }
-            Figure::Size => fresh("zfs_pool_usable_bytes"),
-            Figure::Designed => fresh("zfs_pool_redundancy_designed"),
-            Figure::PoolState => fresh("zfs_pool_state{state!=\"online\"} == 1"),
+            Figure::Size => now("zfs_pool_usable_bytes"),
+            Figure::Designed => now("zfs_pool_redundancy_designed"),
+            Figure::PoolState => latest("zfs_pool_state{state!=\"online\"} == 1", "zfs_pool_state"),
             Figure::Scrubbed => fresh("time() - zfs_pool_last_scrub_completed_timestamp_seconds"),
-            Figure::Scan => fresh("zfs_scan_progress_ratio"),
+            Figure::Scan => now("zfs_scan_progress_ratio"),
             Figure::Nodes => format!("max by (cluster) ({})", fresh("quorum_failures_tolerable")),
             Figure::Voter => members("=\"voter\""),
             Figure::OtherMember => members("!=\"voter\""),
@@ -172,18 +180,14 @@ impl Figure {
                 fresh("backup_last_size_bytes")
             ),
             Figure::Every => of_backup("backup_expected_interval_seconds"),
-            Figure::Volumes => format!(
-                "count by (instance, state) ({})",
-                fresh("backup_data_state == 1")
-            ),
+            Figure::Volumes => format!("count by (instance, state) ({})", data(".*")),
             Figure::Copied => format!(
                 "topk by (instance) (100, max by (instance, data, target) (time() - backup_data_copy_timestamp_seconds \
                  and on (job, instance, type, data) {}))",
-                fresh("backup_data_state{state=\"covered\"} == 1")
+                data("covered")
             ),
             Figure::Uncovered => {
-                let data =
-                    fresh("backup_data_state{state=~\"none|dropped|late|unknown|new\"} == 1");
+                let data = data("none|dropped|late|unknown|new");
                 format!(
                     "topk by (instance) (100, max by (instance, data, state) (({data}) * on (job, instance, type, data) \
                      group_left () max by (job, instance, type, data) (backup_data_size_bytes) or -({data})))"

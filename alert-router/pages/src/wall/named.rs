@@ -27,6 +27,14 @@ pub(super) fn fresh(query: &str) -> String {
     format!("({query}) and on (job, instance) up == 1")
 }
 
+/// The same for the series of `query` that have the labels of `metric`, and only if the latest
+/// scrape had that. Those that it lacks would stay for as long.
+pub(super) fn latest(query: &str, metric: &str) -> String {
+    fresh(&format!(
+        "({query}) and timestamp({metric}) >= on (job, instance) group_left () timestamp(up)"
+    ))
+}
+
 /// The responses to [`queries`].
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Named(BTreeMap<String, Vec<Series>>);

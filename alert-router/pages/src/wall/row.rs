@@ -87,7 +87,8 @@ impl Row {
     /// Says why a tile is not green, unless an alert, or what it shows already, says the same.
     fn explain(&mut self, tile: &Tile, details: &Details) {
         let mut words = tile.judged.word.to_owned();
-        if let Some(since) = tile.no_data_since.filter(|_| tile.state == State::Unknown) {
+        let lacks_data = tile.state == State::Unknown && !tile.judged.of_alert;
+        if let Some(since) = tile.no_data_since.filter(|_| lacks_data) {
             words = format!("no data since {}", time_of_day(&since));
         } else if tile.kind == Kind::Alert {
             "fires in Prometheus".clone_into(&mut words);

@@ -9,6 +9,7 @@ use super::basics::{self, Basics};
 use super::disks::{self, Disks};
 use super::figures::{self, Figures};
 use super::named::{self, Named};
+use super::reasons::Reasons;
 use super::supply::{self, Service, Supply};
 use super::tile::Places;
 pub(crate) use super::tile::{Alert, Kind, State, Tile};
@@ -59,9 +60,21 @@ impl Details {
     /// What is left when Prometheus cannot be reached.
     pub(super) fn unknown(&self) -> Details {
         Details {
+            disks: self.disks.unknown(),
             supply: self.supply.unknown(),
             ..Details::default()
         }
+    }
+
+    /// What a tile says about the worst of these alerts.
+    pub(crate) fn reason(&self, alerts: &[Alert]) -> Option<String> {
+        let reasons = Reasons {
+            groups: &[],
+            band: None,
+            disks: &self.disks,
+        };
+        let first = reasons.short(alerts).into_iter().next();
+        first.map(|reason| reason.words.replace('\u{a0}', " "))
     }
 
     pub(super) fn services(&self) -> Vec<Service> {

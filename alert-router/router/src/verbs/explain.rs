@@ -24,7 +24,7 @@ pub(crate) fn run(options: &Options, what: Option<&str>) -> ExitCode {
         }
         Ok(None) => {
             print(&format!(
-                "the ledger knows no fingerprint, alertname or delivery id like this: {}\n\
+                "the ledger knows no fingerprint, alertname or id like this: {}\n\
                  what happened in the last 10 seconds may not be in it yet\n",
                 what.unwrap_or_default()
             ));

@@ -92,16 +92,13 @@ fn text(overview: &Overview) -> String {
     let problems = &overview.problems;
     let of_subjects = overview.house.subjects_problem.clone();
     let of_subjects = of_subjects.filter(|problem| !problems.contains(problem));
-    let router = section(
-        &format!("Router {}", overview.version),
-        [chain]
-            .into_iter()
-            .chain(problems.clone())
-            .chain(of_subjects),
-    );
+    // These come first, because all that follows may be old or incomplete.
+    let problems = problems.iter().chain(&of_subjects);
+    let problems: String = problems.map(|problem| harmless(problem) + "\n").collect();
+    let router = section(&format!("Router {}", overview.version), [chain].into_iter());
     let answers: String = overview.house.answers().into_iter().map(answer).collect();
     format!(
-        "{title}.\n{}{}{answers}{}{router}",
+        "{title}.\n{problems}{}{}{answers}{}{router}",
         section("Open", open.chain(overview.arriving.clone())),
         section("Muted", overview.muted.iter().cloned()),
         section("Hosts", hosts)
@@ -139,10 +136,15 @@ fn listed<'a>(words: impl Iterator<Item = &'a String>) -> String {
     Vec::from_iter(words).join(", ")
 }
 
-/// Nothing without lines. Labels must not control the terminal.
+/// Labels must not control the terminal.
+fn harmless(line: &str) -> String {
+    line.replace(char::is_control, " ").trim_end().to_owned()
+}
+
+/// Nothing without lines.
 fn section(title: &str, lines: impl Iterator<Item = String>) -> String {
     let lines: String = lines
-        .map(|line| format!("  {}\n", line.replace(char::is_control, " ").trim_end()))
+        .map(|line| format!("  {}\n", harmless(&line)))
         .collect();
     if lines.is_empty() {
         lines

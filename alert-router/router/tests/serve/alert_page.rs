@@ -6,7 +6,14 @@ use super::guards::{between, form, log_in};
 use super::*;
 
 /// Sends an alert of the shipped rules about a pool.
-fn send(router: &Router, name: &str, severity: &str, pool: &str, status: &str, minute: u8) {
+pub(super) fn send(
+    router: &Router,
+    name: &str,
+    severity: &str,
+    pool: &str,
+    status: &str,
+    minute: u8,
+) {
     let mut alert = json!({
         "status": status, "startsAt": format!("2026-01-05T02:{minute:02}:00Z"), "fingerprint": format!("{name}{pool}"),
         "labels": {"alertname": name, "severity": severity, "instance": "odin", "job": "a", "pool": pool},
@@ -76,7 +83,19 @@ fn every_list_leads_to_the_page_with_cause_consequences_and_filled_commands() {
             .contains("Look at its cause first")
     );
     assert_eq!(links(&router, consequence), std::slice::from_ref(cause));
-    for path in ["/alert", "/alert/0/1", "/alert/%22/1", &format!("{cause}0")] {
+    let (without_episode, _) = cause.rsplit_once('/').expect("has an episode");
+    let moved = router.ask_with("GET", without_episode, "", "");
+    assert!(
+        moved.0 == 303 && format!("{moved:?}").contains(cause),
+        "{moved:?}"
+    );
+    for path in [
+        "/alert",
+        "/alert/0",
+        "/alert/0/1",
+        "/alert/%22/1",
+        &format!("{cause}0"),
+    ] {
         assert_eq!(router.ask("GET", path, "").0, 404, "{path}");
     }
 }

@@ -161,7 +161,8 @@ fn a_new_alert_is_not_muted_and_one_that_stays_unsent_is() {
         let (_, text) = router.command(&["status"]);
         let heading = if is_muted { "Muted" } else { "Open" };
         assert!(
-            text.starts_with(&format!("Something is wrong.\n\n{heading}\n  {line}")),
+            text.starts_with("Something is wrong.\n")
+                && text.contains(&format!("\n\n{heading}\n  {line}")),
             "{text}"
         );
     }
@@ -212,6 +213,30 @@ fn the_week_has_what_began_and_what_ended_on_the_page_in_the_text_and_as_json() 
             .map(|all| Vec::from_iter(all.keys().cloned()))
     };
     assert_eq!(keys(&schema["properties"]), keys(&status));
+}
+
+#[test]
+fn open_alerts_have_the_order_of_the_page() {
+    let router = Router::with_token("");
+    let names = ["ZfsPoolSuspended", "ZfsDataErrors", "MainsLost"];
+    for (name, minute) in names.into_iter().zip([12, 11, 10]) {
+        alert_page::send(&router, name, "critical", "tank", "firing", minute);
+    }
+    router.until("/", "has MainsLost");
+    for text in [router.ask("GET", "/", "").1, router.command(&["status"]).1] {
+        let places = names.map(|name| text.find(&format!("has {name}")));
+        assert!(places[0].is_some() && places.is_sorted(), "{text}");
+    }
+}
+
+#[test]
+fn what_the_router_cannot_see_follows_the_title() {
+    let broken = format!("prometheus: {}\n", scrapes::answering(|_| vec![json!(1)]));
+    let router = Router::with_token(&broken);
+    post(&router, "Tank");
+    let (_, text) = router.command(&["status"]);
+    let beginning = "Something is wrong.\nPrometheus cannot be reached";
+    assert!(text.starts_with(beginning), "{text}");
 }
 
 #[test]

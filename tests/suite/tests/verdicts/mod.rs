@@ -52,10 +52,13 @@ const FAULTS: [(&str, &[Change]); 8] = [
         "bad sectors",
         &[("disk", "F6RW", Warning), ("pool", "tank", Warning)],
     ),
-    ("lost disk", &[("disk", "C2MH", Critical)]),
+    ("lost disk", &[("disk", "C2MH", Warning)]),
     ("failed backup", &[("backup", "photos", Warning)]),
     ("full host", &[("host", "pi-4", Critical)]),
-    ("lost voter", &[("cluster", "home", Critical)]),
+    (
+        "lost voter",
+        &[("cluster", "home", Critical), ("host", "pi-3", Warning)],
+    ),
     ("power cut", &[("ups", "rack", Critical)]),
     ("broken website", &[("website", "wiki", Warning)]),
 ];
@@ -174,9 +177,8 @@ fn every_screen_gives_the_same_verdicts_through_each_kind_of_fault() -> Result<(
         }
     }
 
-    // odin also asks the UPS and the websites. Its disks are only listed while it answers.
+    // odin also asks the UPS and the websites.
     house.take("stopped exporter")?;
-    house.wanted.retain(|(kind, _), _| kind != "disk");
     for ((kind, _), verdict) in &mut house.wanted {
         if kind != "host" && kind != "cluster" {
             *verdict = Unknown;

@@ -29,8 +29,8 @@ impl Verdict {
         Ok(match word {
             "healthy" | "ok" | "works" | "waits" | "green" | "blue" => Self::Healthy,
             "unknown" | "unsure" | "#808080" => Self::Unknown,
-            "warning" | "warns" | "orange" => Self::Warning,
-            "critical" | "lost" | "fails" | "red" => Self::Critical,
+            "warning" | "warns" | "lost" | "fails" | "orange" => Self::Warning,
+            "critical" | "red" => Self::Critical,
             _ => bail!("{word} is no verdict"),
         })
     }
@@ -113,7 +113,7 @@ fn in_words(whole: &str, lines: &[(&str, &str)], wanted: &Verdicts) -> Result<()
             healthy += numbers.sum::<usize>();
             continue;
         }
-        let (names, _reason) = line.rsplit_once(": ").context("no reason")?;
+        let (names, _reason) = line.split_once(": ").context("no reason")?;
         let names = names.split(" on ").next().unwrap_or(names);
         let is_meant = |(kind, name): &&(String, String)| {
             names.to_lowercase().starts_with(kind.as_str()) && names.contains(name.as_str())
@@ -270,6 +270,10 @@ pub(super) fn grafana(prometheus: &str, wanted: &Verdicts) -> Result<()> {
     }
     let mut judged = wanted.clone();
     judged.retain(|(kind, _), _| kind != "website" && kind != "coverage");
+    // It has one row for all disks of a host that does not answer.
+    if of_kind(wanted, "disk").all(|(_, verdict)| verdict == Verdict::Unknown) {
+        judged.retain(|(kind, _), _| kind != "disk");
+    }
     same("Grafana", &shown, &judged)?;
 
     let sites = || of_kind(wanted, "website").map(|(_, verdict)| verdict);

@@ -30,6 +30,7 @@ function* faults(frame) {
   if (sheet && sheet.scrollWidth > sheet.clientWidth) yield "the sheet scrolls sideways";
   if (all.length < (sheet ? 10 : 20)) yield "the page is almost empty";
   if (page.documentElement.scrollWidth > frame.width) yield "it scrolls sideways";
+  if (page.documentElement.clientWidth < frame.width) yield "a scrollbar makes it narrower";
   for (const [number, { node, box }] of all.entries()) {
     const around = (node.parentElement.closest("section, details, .notes p, table, header, .list") ?? page.body).getBoundingClientRect();
     if (box.left < around.left || box.right > around.right || box.bottom > around.bottom + 1) yield `cut off: ${node.data}`;

@@ -31,7 +31,7 @@ const HOUSES: [(usize, usize, &str, &str); 8] = [
     (20, 12, "", ".tile:not(.ok)"),
 ];
 const FLAGS: &str = "--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking \
-                     --disable-component-update --disable-sync --no-proxy-server --hide-scrollbars --dump-dom";
+                     --disable-component-update --disable-sync --no-proxy-server --dump-dom";
 
 /// A tile of each kind, and what its sheet says in the house with five alerts.
 const SHEETS: [(&str, &str); 7] = [

@@ -113,7 +113,7 @@ fn judge_by_alerts(responses: &mut [Vec<Series>], kind: Kind, labels: &Value) {
     let (verdict, word) = match alerts.iter().map(|alert| alert.state).max() {
         Some(State::Critical) => (Verdict::Critical, Some("has an alert")),
         Some(State::Warning) => (Verdict::Warning, Some("has an alert")),
-        Some(State::Unknown) => (Verdict::Unknown, None),
+        Some(State::Unknown) => (Verdict::Unknown, Some("awaits proof")),
         _ => (Verdict::Healthy, None),
     };
     judge(responses, kind, labels, verdict, word);

@@ -75,8 +75,8 @@ fn a_pool_has_the_words_of_zfs_its_forecast_and_a_mark_for_each_disk() {
     let mut responses = recorded(&[]);
     judge(&mut responses, Kind::Pool, &tank, Warning, Some("DEGRADED"));
     add_disk(&mut responses, "spare", "1", (Healthy, "ok"));
-    add_disk(&mut responses, "spare", "3", (Critical, "failing"));
-    add_disk(&mut responses, "in use", "10", (Critical, "gone"));
+    add_disk(&mut responses, "spare", "3", (Warning, "failing"));
+    add_disk(&mut responses, "in use", "10", (Warning, "gone"));
     add_disk(&mut responses, "in use", "2", (Unknown, "resilvering"));
     let state = json!({"instance": "odin:19134", "pool": "tank", "state": "degraded"});
     let figures = [
@@ -154,8 +154,8 @@ fn a_degraded_pool_names_the_disk_that_is_gone_and_not_the_one_that_fails() {
         "alertname": "ZfsPoolDegraded", "alertstate": "firing", "severity": "warning", "instance": "odin:19134", "pool": "tank",
     });
     let mut responses = recorded(&[degraded]);
-    add_disk(&mut responses, "in use", "1", (Critical, "failing"));
-    add_disk(&mut responses, "in use", "2", (Critical, "gone"));
+    add_disk(&mut responses, "in use", "1", (Warning, "failing"));
+    add_disk(&mut responses, "in use", "2", (Warning, "gone"));
     assert_tile(
         &page_of(&responses, None),
         "tank",
@@ -219,7 +219,13 @@ fn the_coverage_counts_the_copies_and_the_house_lists_the_largest_data_without_o
     }
 
     let house = House::of(&tiles(&responses), &details(&responses), None);
-    let listed = Vec::from_iter(house.uncopied.iter().map(|one| (&*one.name, one.bytes)));
+    let listed = Vec::from_iter(
+        house
+            .uncopied
+            .iter()
+            .flatten()
+            .map(|one| (&*one.name, one.bytes)),
+    );
     assert_eq!(listed, [("tank/vms", Some(5.0)), ("home/<b>", None)]);
 }
 
@@ -281,7 +287,7 @@ fn the_sheet_of_a_large_pool_is_small_and_has_its_failing_disk() {
     let mut responses = recorded(&[]);
     for bay in 0..200 {
         let verdict = if bay == 190 {
-            (Critical, "failing")
+            (Warning, "failing")
         } else {
             (Healthy, "ok")
         };
@@ -293,5 +299,65 @@ fn the_sheet_of_a_large_pool_is_small_and_has_its_failing_disk() {
     assert!(opened.len() < page.len() + 15_000, "{opened}");
     assert!(
         opened.contains("&#60;190&#62;</span></th><td>failing<") && opened.contains("and 140 more")
+    );
+}
+
+#[test]
+fn without_a_host_or_prometheus_the_disks_stay_and_the_copies_are_not_known() {
+    let failing = |(name, value): (&str, &str)| json!({"alertname": "SmartDiskFailing", "severity": "warning", "instance": "odin:19134", "serial": "A", name: value});
+    let mut responses =
+        recorded(&[("alertstate", "firing"), ("alert_state", "no_data")].map(failing));
+    add_figures(&mut responses, &[("away", on_odin("serial", "A"), "1")]);
+    judge(
+        &mut responses,
+        Kind::Coverage,
+        &on_odin("job", ""),
+        Unknown,
+        None,
+    );
+
+    let (tiles, details) = (tiles(&responses), details(&responses));
+    for (details, alerts) in [(details.unknown(), 0), (details, 1)] {
+        let house = House::of(&tiles, &details, None);
+        let disks = house.subjects.iter().filter(|one| one.kind == Kind::Disk);
+        let disks = Vec::from_iter(disks.map(|one| (one.verdict, one.alerts.len())));
+        assert_eq!(
+            (disks, json!(house.uncopied)),
+            (vec![(Unknown, alerts)], Value::Null)
+        );
+    }
+
+    let mut responses = recorded(&[]);
+    judge(
+        &mut responses,
+        Kind::Coverage,
+        &on_odin("job", ""),
+        Healthy,
+        None,
+    );
+    assert_eq!(json!(house_of(&responses).uncopied), json!([]));
+}
+
+fn house_of(responses: &[Vec<Series>]) -> House {
+    House::of(&tiles(responses), &details(responses), None)
+}
+
+#[test]
+fn a_subject_without_a_finding_has_the_reason_of_its_tile() {
+    let hot = json!({"alertname": "PiHot", "alertstate": "pending", "severity": "warning", "instance": "pi-2"});
+    let house = house_of(&recorded(&[hot]));
+    assert_eq!(house.subjects[0].reason, "hot, no alert yet");
+}
+
+#[test]
+fn a_host_with_numbers_says_that_its_alert_awaits_proof() {
+    let fault = |(name, value): (&str, &str)| json!({"alertname": "ExporterDown", "severity": "critical", "instance": "pi-2", name: value});
+    let mut responses = recorded(&[("alert_state", "no_data"), ("alert_id", "a")].map(fault));
+    responses[1][1].value.1 = (NOW.secs() - 60).to_string();
+    assert_tile(
+        &page_of(&responses, None),
+        "pi-2",
+        "unknown",
+        ">awaits proof<",
     );
 }
