@@ -42,6 +42,8 @@ pub enum DecisionKind {
     Inhibited,
     /// The alert that explained another one has ended.
     NoLongerInhibited,
+    /// Something else holds an alert than before, or it holds until another time.
+    Held,
     /// The webhook changed nothing.
     Duplicate,
     /// A webhook, an alert or the outcome of an attempt was ignored.

@@ -1,6 +1,6 @@
 //! The engine: one value that changes only through [`Engine::apply_event`].
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::apply;
@@ -9,6 +9,7 @@ use crate::commands::Commands;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::fault::{Fault, Part};
+use crate::hold;
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
 use crate::notification::Notification;
 use crate::partner::{self, PartnerReport, PartnerView};
@@ -118,6 +119,8 @@ pub struct ReportedAlert {
     pub nodes: Option<String>,
     /// Its annotation `summary`.
     pub summary: Option<String>,
+    /// It has not rung, and a message may still name it.
+    pub is_held: bool,
 }
 
 impl Engine {
@@ -336,9 +339,9 @@ impl Engine {
     /// The latest episode of a group, as long as the engine knows it.
     pub fn details(&self, group: &GroupId) -> Option<GroupDetails> {
         Some(render::details::details(
+            &self.state,
             self.state.groups.get(group)?,
             &self.policy,
-            self.state.last_event_at,
         ))
     }
 
@@ -380,20 +383,25 @@ impl Engine {
             .groups
             .values()
             .filter(|group| group.open && group.sender == sender);
-        let reported = |(group, alert): (&Group, &TrackedAlert)| ReportedAlert {
-            key: alert.key.clone(),
-            starts_at: alert.senders_start(),
-            origin: group.external_url.clone(),
-            was_listed: alert.was_listed,
-            is_lost: alert.is_lost(),
-            has_evidence: alert.evidence_id().is_some(),
-            nodes: alert.annotations.get("nodes").map(str::to_owned),
-            summary: alert.annotations.get("summary").map(str::to_owned),
-        };
-        groups
-            .flat_map(|group| group.firing().map(move |alert| (group, alert)))
-            .map(reported)
-            .collect()
+
+        let mut reported = Vec::new();
+        for group in groups {
+            let held = hold::of_alerts(&self.state, &self.policy, group, self.state.last_event_at);
+            let untold = held.iter().filter(|held| held.is_untold);
+            let untold: BTreeSet<&AlertKey> = untold.map(|held| &held.alert.key).collect();
+            reported.extend(group.firing().map(|alert| ReportedAlert {
+                key: alert.key.clone(),
+                starts_at: alert.senders_start(),
+                origin: group.external_url.clone(),
+                was_listed: alert.was_listed,
+                is_lost: alert.is_lost(),
+                has_evidence: alert.evidence_id().is_some(),
+                nodes: alert.annotations.get("nodes").map(str::to_owned),
+                summary: alert.annotations.get("summary").map(str::to_owned),
+                is_held: untold.contains(&alert.key),
+            }));
+        }
+        reported
     }
 
     /// The fingerprints of the `listed` alerts that fire here, and name a disk or node that is not
@@ -562,7 +570,7 @@ impl Engine {
     /// # Errors
     /// If the bytes are not a checkpoint of this or an earlier release.
     pub fn restore(policy: Policy, checkpoint: &[u8]) -> Result<Self, RestoreError> {
-        let mut state = State::from_bytes(checkpoint)?;
+        let mut state = State::from_bytes(checkpoint, &policy)?;
         state.date_old_returns();
         state.rebuild_index(&policy);
         state.rebuild_inhibitions(&policy);

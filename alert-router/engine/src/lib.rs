@@ -88,8 +88,9 @@
 //! # Where to read on
 //!
 //! `webhook` parses the body, `labels` finds what an alert is about, and `policy` routes it.
-//! `state` is the data and `apply` changes it. `plan` decides what a target is sent next.
-//! `describe` describes alerts in plain text, `render` makes the messages for Discord and mail.
+//! `state` is the data and `apply` changes it. `hold` says what keeps an alert back, and `plan`
+//! what a target is sent next. `describe` describes alerts in plain text, `render` makes the
+//! messages for Discord and mail.
 //! `partner` compares the state with that of a second router. `old_journals` reads what earlier
 //! releases have stored. A new event is a variant in `event`; the compiler asks for its handler.
 
@@ -103,6 +104,7 @@ mod engine;
 mod episode;
 pub mod event;
 mod fault;
+mod hold;
 mod intake;
 mod labels;
 mod names;
@@ -129,6 +131,7 @@ pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, T
 pub use episode::{EpisodeFacts, EpisodeNews, Standing};
 pub use event::{Outcome, Suppression};
 pub use fault::{Fault, Part};
+pub use hold::{Held, Why};
 pub use intake::{Admission, WEBHOOK_BYTES};
 pub use labels::identity::Identity;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};

@@ -51,7 +51,7 @@ impl AlertKey {
 }
 
 /// An alert of a group. Two groups may contain the same alert.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct AlertRef {
     pub(crate) group: GroupId,
     pub(crate) key: AlertKey,

@@ -9,6 +9,7 @@ use crate::decision::DecisionKind;
 use crate::names::{GroupId, TargetName};
 use crate::policy::Policy;
 use crate::state::target::{Failures, TargetState};
+use crate::state::waiting::{Cause, Returned};
 use crate::state::{Group, State};
 use crate::text::duration;
 use crate::time::Timestamp;
@@ -178,7 +179,7 @@ impl State {
             delivery.shows_unknown = is_unknown;
             delivery.sent_revision = revision;
             delivery.end_sent = !open;
-            delivery.given_up = context.policy.is_pair();
+            delivery.given_up = true;
             if !(open && is_edit) {
                 delivery.announced_revision = revision;
                 delivery.sent_severity = delivery.sent_severity.max(Some(severity));
@@ -277,8 +278,12 @@ impl Group {
         for alert in &mut self.alerts {
             shift(&mut alert.received_at);
             shift(&mut alert.changed_at);
-            alert.held_until.iter_mut().for_each(shift);
-            alert.inhibition.shift(by_ms);
+            if let Some(Returned::Often(last_message_at)) = &mut alert.returned {
+                shift(last_message_at);
+            }
+            if let Cause::Wait(_, since) = &mut alert.cause {
+                shift(since);
+            }
             if let Some(certainty) = &mut alert.certainty {
                 if let Some(doubt) = &mut certainty.doubt {
                     shift(&mut doubt.noticed_at);

@@ -41,7 +41,7 @@ impl GroupUpdate<'_, '_> {
         self.merge(group, alerts, &mut changes);
         let transitions = self.record_readings(group);
         group.link_successors(self.context.at);
-        quiet.mark(self.context, self.id, group);
+        quiet.mark(group);
         // Only now, because `merge` needs the time of the end to recognise late copies.
         if group.open {
             group.closed_at = None;
@@ -120,7 +120,7 @@ impl GroupUpdate<'_, '_> {
         let history = &lookup.history;
         let is_held = |alert: &&&Alert| {
             history
-                .held_until(alert, group.closed_at, self.context.at)
+                .returned(alert, group.closed_at, self.context.at)
                 .is_some()
         };
         let all_quiet = !group.stale && new.iter().all(|alert| quiet.contains(alert));

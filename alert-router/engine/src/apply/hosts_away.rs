@@ -5,8 +5,9 @@
 use std::collections::BTreeMap;
 
 use super::Context;
+use crate::hold;
 use crate::names::GroupId;
-use crate::state::{Group, Inhibition, State, nodes};
+use crate::state::{Group, State, nodes};
 use crate::time::Timestamp;
 
 impl Group {
@@ -50,7 +51,7 @@ impl State {
             .flat_map(Group::firing)
             .filter(|alert| nodes::is_host_down(alert))
         {
-            if let Inhibition::Over(until) = alert.inhibition {
+            if let Some(until) = hold::rules::ends_unannounced_until(alert) {
                 away.extend(
                     nodes::short_names(alert)
                         .into_iter()

@@ -8,22 +8,13 @@ use super::Context;
 use super::waits::Waits;
 use crate::decision::DecisionKind;
 use crate::describe;
+use crate::hold;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, Inhibition, Inhibitions, MAX_TRIED, State, TrackedAlert, nodes};
+use crate::state::waiting::{Cause, Wait};
+use crate::state::{Group, Inhibitions, MAX_TRIED, State, TrackedAlert};
 use crate::time::Timestamp;
-use crate::traits::AlertKind;
 
-/// How long an alert that others can inhibit waits for them, because Alertmanager sends each group
-/// by itself.
-const WAIT: Duration = Duration::from_secs(10);
-/// The same for a critical alert.
-const CRITICAL_WAIT: Duration = Duration::from_secs(3);
-/// How long an alert may outlast the one that inhibited it: Alertmanager reports an end within its
-/// `group_interval` of a minute.
-const END_WAIT: Duration = Duration::from_secs(90);
-/// The same after the fault of a node or a cluster. Pods take minutes, and rules look back.
-const CLUSTER_END_WAIT: Duration = Duration::from_secs(10 * 60);
 /// An alert that no webhook has mentioned for this long may have ended while it was silenced, which
 /// Alertmanager does not report. It repeats a firing alert every four hours.
 const MAX_WITHOUT_WEBHOOK: Duration = Duration::from_secs(5 * 3600);
@@ -56,10 +47,8 @@ impl State {
         for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
             for firing in group.firing() {
                 let alert = firing.reference(id);
-                match &firing.inhibition {
-                    Inhibition::By { source, .. }
-                        if self.inhibitions.listed_in(&alert).is_none() =>
-                    {
+                match &firing.cause {
+                    Cause::Fires { source, .. } if self.inhibitions.listed_in(&alert).is_none() => {
                         changed_lists.insert(
                             self.inhibitions
                                 .listed_in(source)
@@ -67,7 +56,7 @@ impl State {
                                 .clone(),
                         );
                     }
-                    Inhibition::By { .. } => {}
+                    Cause::Fires { .. } => {}
                     _ if self.inhibitions.is_target(&alert) => {}
                     _ => continue,
                 }
@@ -148,7 +137,10 @@ impl State {
         // Some new alerts wait, also if no rule concerns them.
         let waits = self.waits(policy, group);
         for alert in group.firing() {
-            if alert.fired_revision > revision && waits.until(alert) > Some(alert.changed_at) {
+            let still_waits = |(wait, since): (Wait, Timestamp)| {
+                since.after(wait.length(alert)) > alert.changed_at
+            };
+            if alert.fired_revision > revision && waits.of(alert).is_some_and(still_waits) {
                 affected.insert(alert.reference(id));
             }
         }
@@ -235,8 +227,8 @@ impl State {
     fn takes_over_list(&self, alert: &AlertRef) -> bool {
         let was_announced = |firing: &TrackedAlert| {
             matches!(
-                firing.inhibition,
-                Inhibition::By {
+                firing.cause,
+                Cause::Fires {
                     announced: true,
                     ..
                 }
@@ -279,7 +271,7 @@ impl State {
                 let ids = self.inhibitions.listed_in(source).into_iter();
                 ids.chain([&source.group])
                     .filter_map(|id| self.groups.get(id))
-                    .any(|group| group.is_quiet(at) || group.suppression.is_some())
+                    .any(|group| group.is_quiet(at, context.policy) || group.suppression.is_some())
             };
             self.inhibitions.is_news_beside(alert, source, is_muted)
         };
@@ -317,12 +309,6 @@ impl State {
                     && self.watchdogs(context, &group.sender).show_rules())
         };
         group.is_suppressed(context.at) || self.firing(source).is_some_and(is_watched)
-    }
-
-    /// The alert behind a reference, if it fires.
-    fn firing(&self, alert: &AlertRef) -> Option<&TrackedAlert> {
-        let group = self.groups.get(&alert.group)?;
-        group.firing().find(|firing| firing.key == alert.key)
     }
 
     /// The text of each of these alerts, for the ledger.
@@ -367,10 +353,9 @@ impl Group {
         }
         for (source, keys) in decisions {
             let decision = match source.and_then(|source| texts.get(source)) {
-                Some(text) => context.log.record(
-                    DecisionKind::Inhibited,
-                    format!("another alert explains it: {text}"),
-                ),
+                Some(text) => context
+                    .log
+                    .record(DecisionKind::Inhibited, hold::explained_by(text)),
                 None => context.log.record(
                     DecisionKind::NoLongerInhibited,
                     "the alert that explained it has ended",
@@ -393,53 +378,51 @@ impl TrackedAlert {
         sent_to_all: u64,
         next_revision: u64,
     ) -> bool {
-        let source = verdict.source.as_ref();
-        let announced = match self.inhibition {
-            Inhibition::By { announced, .. } => Some(announced),
-            _ => None,
+        let before = match &self.cause {
+            Cause::Fires { source, announced } => Some((&**source, *announced)),
+            Cause::None | Cause::Wait(..) => None,
         };
-        let earliest = waits.until(self).unwrap_or_default();
-        self.inhibition = match (source, announced) {
-            (Some(source), _) => {
-                let announced = announced.unwrap_or(self.fired_revision <= sent_to_all);
-                Inhibition::By {
-                    source: Box::new(source.clone()),
-                    announced,
+        let has_changed = before.map(|(source, _)| source) != verdict.source.as_ref();
+
+        self.cause = match (&verdict.source, before) {
+            (Some(source), _) => Cause::Fires {
+                source: Box::new(source.clone()),
+                announced: before.map_or(self.fired_revision <= sent_to_all, |before| before.1),
+            },
+            (None, Some((_, announced))) => {
+                if !announced {
+                    self.fired_revision = next_revision;
                 }
+                let ended = match verdict.followed_cluster {
+                    true => Wait::ClusterRecovered,
+                    false => Wait::CauseEnded,
+                };
+                self.longest_wait((ended, at), waits.of(self), at)
             }
-            (None, Some(_)) if verdict.followed_cluster => {
-                let is_slow = AlertKind::SlowToEnd.fits(&self.labels);
-                let times = if is_slow { 2 } else { 1 };
-                Inhibition::Over(at.after(CLUSTER_END_WAIT * times).max(earliest))
-            }
-            (None, Some(_)) => Inhibition::Over(at.after(END_WAIT).max(earliest)),
             (None, None) if self.changed_at == at => {
-                match self.waits_until(verdict, at).max(earliest) {
-                    // If it ends during a wait of minutes, as after a reboot, it needs no message.
-                    until if until > at.after(WAIT) => Inhibition::Over(until),
-                    until => Inhibition::Possible(until),
-                }
+                let may_precede_node =
+                    verdict.may_follow_cluster && self.severity < Severity::Critical;
+                let before_node =
+                    may_precede_node.then_some((Wait::BeforeNode, self.key.starts_at.min(at)));
+                let others = before_node.into_iter().chain(waits.of(self));
+                self.longest_wait((Wait::Arrived, at), others, at)
             }
             (None, None) => return false,
         };
-        if source.is_none() && announced == Some(false) {
-            self.fired_revision = next_revision;
-        }
-        source.is_some() != announced.is_some()
+        has_changed
     }
 
-    /// Until when a new alert waits for one that explains it.
-    fn waits_until(&self, verdict: &Verdict, at: Timestamp) -> Timestamp {
-        if self.severity == Severity::Critical {
-            at.after(CRITICAL_WAIT)
-        } else if verdict.may_follow_cluster {
-            self.key
-                .starts_at
-                .min(at)
-                .after(nodes::head_start(self))
-                .max(at.after(WAIT))
-        } else {
-            at.after(WAIT)
-        }
+    /// The wait that ends last. Of the others, one that is all but over does not count.
+    fn longest_wait(
+        &self,
+        least: (Wait, Timestamp),
+        others: impl IntoIterator<Item = (Wait, Timestamp)>,
+        at: Timestamp,
+    ) -> Cause {
+        let end = |(wait, since): &(Wait, Timestamp)| since.after(wait.length(self));
+        let soon = at.after(hold::rules::CAUSE_ARRIVES);
+        let all = others.into_iter().filter(|other| end(other) > soon);
+        let (wait, since) = all.chain([least]).max_by_key(end).unwrap_or(least);
+        Cause::Wait(wait, since)
     }
 }

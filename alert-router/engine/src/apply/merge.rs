@@ -52,16 +52,16 @@ impl Merge {
                 let revision = group.revision + 1;
                 let known = &mut group.alerts[index];
                 let history = &self.lookup.history;
-                let held_until = history.held_until(alert, Some(known.changed_at), self.at);
-                known.fire_again(self.at, revision, held_until, self.sent_to_all);
+                let returned = history.returned(alert, Some(known.changed_at), self.at);
+                known.fire_again(self.at, revision, returned, self.sent_to_all);
                 known.update(alert);
                 self.record_if_unknown(alert);
             }
             Effect::NewSubject(index) => {
                 let revision = group.revision + 1;
                 let known = &mut group.alerts[index];
-                let held_until = self.lookup.history.held_until(alert, None, self.at);
-                known.fire_again(self.at, revision, held_until, self.sent_to_all);
+                let returned = self.lookup.history.returned(alert, None, self.at);
+                known.fire_again(self.at, revision, returned, self.sent_to_all);
                 known.has_new_subject = true;
                 known.update(alert);
                 self.unrecorded.insert(alert_key(alert), Subject::of(alert));
@@ -104,10 +104,10 @@ impl Merge {
         firings.push(group.alerts.len());
         let mut new = TrackedAlert::new(alert, self.at, group.revision + 1);
         new.announced_before = self.lookup.history.has_fired(&key);
-        new.held_until = self
+        new.returned = self
             .lookup
             .history
-            .held_until(alert, group.closed_at, self.at);
+            .returned(alert, group.closed_at, self.at);
         group.alerts.push(new);
         self.new.insert(key);
         self.record_if_unknown(alert);

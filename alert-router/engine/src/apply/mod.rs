@@ -8,7 +8,8 @@
 //! about reminders, `returns` about alerts that are back without a message, and `table` keeps the
 //! index of the groups. `moved` follows an alert whose exporter has a new pod. `waits` delays the
 //! alerts about the router's own absence, and `hosts_away` the end of a message about several
-//! hosts. `resolution` decides whether an alert has ended, and how that is known.
+//! hosts. `resolution` decides whether an alert has ended, and how that is known. `held` records
+//! what holds an alert afterwards.
 //!
 //! What a person does is in `acknowledge`, `reaction` and `maintenance`.
 
@@ -16,6 +17,7 @@ mod acknowledge;
 mod changes;
 mod clock;
 mod group_update;
+mod held;
 mod hosts_away;
 mod inhibit;
 mod maintenance;
@@ -33,6 +35,7 @@ mod table;
 mod waits;
 mod webhook;
 
+pub(crate) use held::Recorded;
 pub(crate) use webhook::WATCHDOG;
 
 use crate::commands::Commands;
@@ -134,6 +137,7 @@ pub(crate) fn apply(
         Event::FaultSeen { part, fault } => state.report_fault(context, *part, fault.as_ref()),
         Event::Clock => state.tick(context),
     }
+    state.record_holds(context);
     log.into_decisions()
 }
 
@@ -183,6 +187,9 @@ impl State {
             group.add_targets(labels.iter(), policy);
         }
         self.rebuild_index(policy);
+        // The quiet hours may be others now.
+        let open = self.groups.iter().filter(|(_, group)| group.open);
+        self.recorded.changed.extend(open.map(|(id, _)| id.clone()));
         self.review_inhibitions(context);
         self.forget_other_partners(context);
         self.forget_stopped_targets(context, targets);

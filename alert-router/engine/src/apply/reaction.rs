@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::Context;
-use super::reminder::ACKNOWLEDGED;
 use crate::decision::DecisionKind;
+use crate::hold::rules::ACKNOWLEDGED;
 use crate::names::{GroupId, TargetName};
 use crate::notification::{Kind, Notification, NotifiedGroup};
 use crate::partner_news::next_version;

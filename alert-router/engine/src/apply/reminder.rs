@@ -6,15 +6,13 @@ use std::time::Duration;
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::event::Suppression;
+use crate::hold::rules::{self, ACKNOWLEDGED};
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
 use crate::state::group::Refused;
 use crate::state::{Group, TrackedAlert};
 use crate::text::duration;
 use crate::time::Timestamp;
-
-/// How long "I'm on it" holds reminders back.
-pub(super) const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
 
 impl Group {
     /// Makes a reminder due when a webhook repeats the group and the interval has passed since the
@@ -42,7 +40,8 @@ impl Group {
             .any(|alert| !alert.absent && (self.is_own() || !is_dropped(alert)));
         let severity = self.severity();
         // A reminder is for a fault that needs a person, and that nobody has muted or taken on.
-        if !self.open || !still_reported || severity == Severity::Info || self.is_quiet(at) {
+        if !self.open || !still_reported || severity == Severity::Info || self.is_quiet(at, policy)
+        {
             return;
         }
         let Some(last_message) = self.last_message_at() else {
@@ -77,17 +76,9 @@ impl Group {
         Some(due)
     }
 
-    /// Whether a person needs no reminder. A group has one for all its alerts, so the most severe
-    /// ones decide.
-    pub(super) fn is_quiet(&self, at: Timestamp) -> bool {
-        let severity = self.severity();
-        let is_quiet =
-            |alert: &TrackedAlert| self.mute_of(alert).is_some() || alert.held_return(at).is_some();
-        let mut worst = self
-            .uninhibited()
-            .filter(|alert| alert.severity == severity)
-            .peekable();
-        self.is_acknowledged() || (worst.peek().is_some() && worst.all(is_quiet))
+    /// Whether a person needs no reminder.
+    pub(super) fn is_quiet(&self, at: Timestamp, policy: &Policy) -> bool {
+        rules::of_reminders(self, at, policy).is_some()
     }
 
     pub(super) fn last_message_at(&self) -> Option<Timestamp> {
@@ -131,7 +122,8 @@ impl Group {
         else {
             return;
         };
-        let is_unheard = self.heard_revision < refused.revision && !self.is_quiet(context.at);
+        let is_unheard =
+            self.heard_revision < refused.revision && !self.is_quiet(context.at, context.policy);
         if !self.open || self.severity() < Severity::Critical || !is_unheard {
             return;
         }

@@ -32,6 +32,7 @@ impl State {
     pub(crate) fn take_out(&mut self, id: &GroupId) -> Option<Group> {
         let group = self.groups.remove(id)?;
         self.index.remove(id, &group);
+        self.recorded.changed.insert(id.clone());
         Some(group)
     }
 
@@ -52,6 +53,7 @@ impl State {
                 .retain(|_, delivery| delivery.episode == episode && delivery.sent_revision > 0);
             group.history.0.shrink_to_fit();
         }
+        self.recorded.changed.insert(id.clone());
         self.groups.insert(id, group);
         if finished && self.index.finished.len() > MAX_FINISHED {
             self.remove_oldest_finished();

@@ -1,21 +1,11 @@
 //! Some alerts wait before their first message, and get none if they end meanwhile: those about the
 //! absence of the router or its node, and the one about a cluster whose hosts may all be off.
 
-use std::time::Duration;
-
 use crate::policy::{Policy, Severity};
+use crate::state::waiting::Wait;
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::traits::AlertKind;
-
-/// How long after the start of a router an alert about its absence may go on. The rules about
-/// Alertmanager look back for up to 15 minutes.
-const AFTER_START: Duration = Duration::from_secs(20 * 60);
-/// The same for an alert about its node, which has to join its cluster again.
-const NODE_AFTER_START: Duration = Duration::from_secs(5 * 60);
-/// How long after a cluster's last Watchdog alert the alert about its hosts arrives: up to two
-/// minutes until the power fails, the ten that the alert waits, and one on its way.
-const UNTIL_HOSTS_ARE_DOWN: Duration = Duration::from_secs(13 * 60);
 
 /// What decides until when the alerts of one group wait.
 #[derive(Clone, Copy)]
@@ -28,10 +18,10 @@ pub(super) struct Waits {
 }
 
 impl Waits {
-    /// `None` if the alert does not wait.
-    pub(super) fn until(self, alert: &TrackedAlert) -> Option<Timestamp> {
+    /// What an alert waits after, and when that was.
+    pub(super) fn of(self, alert: &TrackedAlert) -> Option<(Wait, Timestamp)> {
         if let Some(heard_at) = self.cluster_heard_at {
-            return Some(heard_at.after(UNTIL_HOSTS_ARE_DOWN));
+            return Some((Wait::ClusterSilent, heard_at));
         }
         let is = |kind: AlertKind| kind.fits(&alert.labels);
         let names_router = || {
@@ -39,7 +29,7 @@ impl Waits {
             values.any(|value| value.contains("gjallarhorn-router"))
         };
         if is(AlertKind::AboutDelivery) || (is(AlertKind::AboutAnyProgram) && names_router()) {
-            return Some(self.started_at.max(self.partner_back_at).after(AFTER_START));
+            return Some((Wait::RouterBack, self.started_at.max(self.partner_back_at)));
         }
         // It has not arrived earlier because the router was away. A router in a pod does not know
         // which node is its own.
@@ -50,7 +40,7 @@ impl Waits {
         let may_follow_node =
             is_back && alert.severity < Severity::Critical && is(AlertKind::AboutPods);
         if may_follow_node || (was_missed && is(AlertKind::AboutNode)) {
-            return Some(self.started_at.after(NODE_AFTER_START));
+            return Some((Wait::NodeBack, self.started_at));
         }
         None
     }

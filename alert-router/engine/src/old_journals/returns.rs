@@ -1,7 +1,7 @@
 //! Up to 0.6.0, a group that was open again soon after its end kept its first start. The migrated
 //! history has that return as an episode of its own, and the engine must name the same start.
 
-use crate::state::{Group, State};
+use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 
 impl State {
@@ -17,7 +17,7 @@ impl State {
 
 fn start_of_return(group: &Group) -> Option<Timestamp> {
     // A return without a message leaves no mark in the group.
-    let is_quiet = group.firing().all(|alert| alert.is_quiet_return);
+    let is_quiet = group.firing().all(TrackedAlert::is_quiet_return);
     let returned = group.firing().filter(|alert| {
         !alert.has_new_subject && (is_quiet || alert.fired_revision == group.reopened_revision)
     });

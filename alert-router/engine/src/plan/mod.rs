@@ -18,7 +18,8 @@ use crate::time::Timestamp;
 use pending::{Pending, Priority};
 
 pub(crate) use fallback::pending_or_fallback;
-pub(crate) use pending::held_until;
+pub(crate) use news::news;
+pub(crate) use pending::next_news;
 
 /// What the worker of a target should do.
 #[derive(Clone, Debug, PartialEq)]
@@ -220,7 +221,7 @@ fn fits(candidate: &Candidate<'_>, digest: Digest) -> bool {
         Digest::Resolved => matches!(kind, Kind::Resolved | Kind::ResolvedLate),
         Digest::Changes => matches!(kind, Kind::Repost | Kind::Data),
         Digest::Infos => candidate.is_info(),
-        Digest::Held => candidate.pending.held && (is_news || kind == Kind::ResolvedLate),
+        Digest::Held => candidate.pending.is_put_off() && (is_news || kind == Kind::ResolvedLate),
     };
     same_kind && !candidate.pending.send_separately && !candidate.group.is_notice()
 }
@@ -388,7 +389,7 @@ fn notified_group(
         ..
     } = candidate.pending;
     let news = if own_kind.is_new_alert() && announced > 0 {
-        news::news(group, announced)
+        news(group, announced)
     } else {
         Vec::new()
     };

@@ -4,12 +4,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::news::{self, news};
+use super::news::news;
+use crate::hold::{self, Hold, Why, rules};
 use crate::names::TargetName;
 use crate::notification::{Digest, Kind};
 use crate::policy::{Capabilities, Policy, Severity, Target};
 use crate::state::target::DeliveryState;
-use crate::state::{Group, State, TargetState, TrackedAlert};
+use crate::state::{Group, TargetState, TrackedAlert};
 use crate::time::Timestamp;
 
 /// The shortest time between two edits of a message.
@@ -41,8 +42,8 @@ pub(crate) struct Pending {
     pub(crate) failures: u32,
     /// It must not be part of a digest.
     pub(crate) send_separately: bool,
-    /// It waits for the end of the quiet hours or of a maintenance.
-    pub(crate) held: bool,
+    /// What holds its alerts longest. That may be over.
+    pub(crate) hold: Option<Hold>,
     /// Why a fallback is sent it.
     pub(crate) unaccepted: Option<Unaccepted>,
     /// The new message that is sent only after this edit: when it is due, and its priority.
@@ -78,10 +79,26 @@ impl Pending {
             announced: 0,
             failures: 0,
             send_separately: false,
-            held: false,
+            hold: None,
             unaccepted: None,
             followed_by: None,
         }
+    }
+
+    /// The same, not before a hold is over.
+    fn held_by(self, hold: Option<Hold>) -> Self {
+        let hold = self.hold.max(hold);
+        Self {
+            ready_at: self.ready_at.max(hold::end(hold.as_ref())),
+            hold,
+            ..self
+        }
+    }
+
+    /// Whether it waits for the end of the quiet hours or of a maintenance.
+    pub(super) fn is_put_off(&self) -> bool {
+        let why = self.hold.as_ref().map(Hold::why);
+        matches!(why, Some(Why::Maintenance | Why::QuietHours))
     }
 
     /// The priority. `open` says whether the group still fires.
@@ -119,12 +136,19 @@ pub(super) fn announcement(
     find(group, target, policy, target_state, false).filter(|pending| pending.kind.is_new_alert())
 }
 
-/// Until when quiet hours or a maintenance hold back a new message about `group`.
-pub(crate) fn held_until(group: &Group, state: &State, policy: &Policy) -> Option<Timestamp> {
-    let targets = state.target_states.iter();
-    let all = targets.filter_map(|(name, target)| announcement(group, name, policy, target));
-    let held = all.filter(|pending| pending.held);
-    held.map(|pending| pending.ready_at).min()
+/// The message that will name the new alerts of a group: one with a sound, or a digest of infos.
+pub(crate) fn next_news(
+    group: &Group,
+    target: &TargetName,
+    policy: &Policy,
+    target_state: &TargetState,
+) -> Option<Pending> {
+    let with_sound = announcement(group, target, policy, target_state);
+    if with_sound.is_some() || group.severity() > Severity::Info {
+        return with_sound;
+    }
+    pending(group, target, policy, target_state)
+        .filter(|pending| pending.kind == Kind::Digest(Digest::Infos))
 }
 
 fn find(
@@ -154,7 +178,7 @@ fn find(
         (false, open) if group.is_inhibited() && (open || !group.may_have_reached(target)) => None,
         (false, true) => first_message(group, policy, target_state).map(hold),
         (false, false) => resolved_before_sent(group, target, policy).map(hold),
-        (true, true) if !with_edits => new_message(group, delivery, false).map(hold),
+        (true, true) if !with_edits => new_message(group, delivery, policy, false).map(hold),
         (true, true) => update(group, delivery, can, policy, hold),
         (true, false) => end(group, delivery, can, policy),
     }?;
@@ -179,23 +203,9 @@ fn hold(pending: Pending, group: &Group, policy: &Policy) -> Pending {
     if !is_new {
         return pending;
     }
-    let ready_at = pending.since.max(pending.ready_at);
-    let maintenance = group.maintenance_until.filter(|until| *until > ready_at);
-    // The maintenance may end within the quiet hours.
-    let quiet_hours = group.quiet_until(maintenance.unwrap_or(ready_at), policy);
-    let held_until = if pending.severity == Severity::Critical {
-        maintenance
-    } else {
-        quiet_hours.or(maintenance)
-    };
-    match held_until {
-        Some(ready_at) => Pending {
-            ready_at,
-            held: true,
-            ..pending
-        },
-        None => pending,
-    }
+    let due_at = pending.since.max(pending.ready_at);
+    let hold = rules::of_sound(group, pending.severity, due_at, policy);
+    pending.held_by(hold)
 }
 
 /// When a failed notification may be retried: at once if the target has recovered since.
@@ -219,26 +229,11 @@ fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> 
     if severity == Severity::Info && !group.is_notice() {
         return Some(info_digest(group.opened_at, policy));
     }
-    let fired_before_target =
-        severity == Severity::Warning && group.started_at() < target_state.added_at;
-    let settled_at = if fired_before_target {
-        target_state.added_at.after(policy.settle)
-    } else {
-        Timestamp::default()
-    };
-    let most_severe = group
-        .uninhibited()
-        .filter(|alert| alert.severity == severity);
-    let ready_at = most_severe
-        .map(TrackedAlert::announced_from)
-        .min()
-        .unwrap_or_default()
-        .max(settled_at);
-    Some(Pending {
+    let message = Pending {
         main_message: true,
-        ready_at,
         ..Pending::new(Kind::Firing, severity, group.opened_at)
-    })
+    };
+    Some(message.held_by(rules::of_first_message(group, target_state, policy)))
 }
 
 /// The group was resolved before anything was sent about it. What ends during a maintenance is part
@@ -263,11 +258,8 @@ fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> 
 }
 
 fn info_digest(since: Timestamp, policy: &Policy) -> Pending {
-    let ready_at = since.after(policy.info_every);
-    Pending {
-        ready_at,
-        ..Pending::new(Kind::Digest(Digest::Infos), Severity::Info, since)
-    }
+    let digest = Pending::new(Kind::Digest(Digest::Infos), Severity::Info, since);
+    digest.held_by(Some(rules::of_infos(since, policy)))
 }
 
 /// Info alerts that the target was not sent yet. They are collected from the first of them on,
@@ -314,7 +306,8 @@ fn update(
     } else {
         data_message(group, delivery)
     };
-    match new_message(group, delivery, can.edit && delivery.main_message.is_none()).map(hold) {
+    let is_main = can.edit && delivery.main_message.is_none();
+    match new_message(group, delivery, policy, is_main).map(hold) {
         // While the new message is held back, the main message is edited.
         Some(message) if message.ready_at.since(message.since) > SHORT_WAIT => {
             let followed_by = Some((message.ready_at, message.priority(group.open)));
@@ -330,7 +323,12 @@ fn update(
 }
 
 /// A new message with a sound: the severity rose, an alert joined, or a reminder is due.
-fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> Option<Pending> {
+fn new_message(
+    group: &Group,
+    delivery: &DeliveryState,
+    policy: &Policy,
+    main_message: bool,
+) -> Option<Pending> {
     if group.is_inhibited() {
         return None;
     }
@@ -345,7 +343,7 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
         };
         return Some(Pending {
             main_message,
-            ..about(kind, severity, group, &news)
+            ..about(kind, severity, group, &news, policy)
         });
     }
     // A reminder stays due until a message with a sound has followed it.
@@ -356,22 +354,28 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
         None
     };
     let message = match news.iter().map(|alert| alert.severity).max() {
-        worst if group.reopened_revision > announced => {
-            Some(about(Kind::Joined, worst.unwrap_or(severity), group, &news))
-        }
-        Some(Severity::Critical) => Some(about(Kind::Joined, Severity::Critical, group, &news)),
+        worst if group.reopened_revision > announced => Some(about(
+            Kind::Joined,
+            worst.unwrap_or(severity),
+            group,
+            &news,
+            policy,
+        )),
+        Some(Severity::Critical) => Some(about(
+            Kind::Joined,
+            Severity::Critical,
+            group,
+            &news,
+            policy,
+        )),
         Some(worst) => {
-            let ready_at = news::warnings_ready_at(delivery, &news);
+            let joined = about(Kind::Joined, worst, group, &news, policy)
+                .held_by(rules::of_joining(delivery));
             // A reminder names the warnings too. It does not wait for them, and does not lose its
             // severity to them.
             let reminder =
-                reminder.filter(|reminder| worst < severity || reminder.since < ready_at);
-            reminder.or_else(|| {
-                Some(Pending {
-                    ready_at,
-                    ..about(Kind::Joined, worst, group, &news)
-                })
-            })
+                reminder.filter(|reminder| worst < severity || reminder.since < joined.ready_at);
+            reminder.or(Some(joined))
         }
         None => reminder,
     };
@@ -383,7 +387,13 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
 
 /// A message about new alerts. Those of its severity decide since when it is due, and until when it
 /// is held back.
-fn about(kind: Kind, severity: Severity, group: &Group, news: &[&TrackedAlert]) -> Pending {
+fn about(
+    kind: Kind,
+    severity: Severity,
+    group: &Group,
+    news: &[&TrackedAlert],
+    policy: &Policy,
+) -> Pending {
     let alerts = || {
         news.iter()
             .copied()
@@ -393,11 +403,7 @@ fn about(kind: Kind, severity: Severity, group: &Group, news: &[&TrackedAlert]) 
         .map(|alert| alert.changed_at)
         .min()
         .unwrap_or(group.changed_at);
-    let ready_at = alerts().map(news::held_until).min().unwrap_or_default();
-    Pending {
-        ready_at,
-        ..Pending::new(kind, severity, since)
-    }
+    Pending::new(kind, severity, since).held_by(rules::of_news(alerts(), group, policy))
 }
 
 /// A silent message in place of an edit, if the group became unknown or data is back.

@@ -7,6 +7,7 @@ use super::message::Link;
 use super::{action, line, links, unknown};
 use crate::describe;
 use crate::event::Suppression;
+use crate::hold::{self, Held};
 use crate::names::hash;
 use crate::notification::{Kind, Notification};
 use crate::policy::{Policy, Severity};
@@ -63,6 +64,8 @@ pub struct AlertDetails {
     pub text: String,
     /// Whether it fires.
     pub is_firing: bool,
+    /// What holds its message, or else its reminders.
+    pub hold: Option<Held>,
     /// Its labels as they were sent, and the numbers of its rule.
     pub subject: GraphSubject,
     /// Its labels without control and direction characters.
@@ -124,7 +127,14 @@ pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Optio
 }
 
 /// Describes a group.
-pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDetails {
+pub(crate) fn details(state: &State, group: &Group, policy: &Policy) -> GroupDetails {
+    let now = state.last_event_at;
+    let holds = hold::of_alerts(state, policy, group, now);
+    let hold_of = |alert: &TrackedAlert| {
+        let held = holds.iter().find(|held| held.alert.key == alert.key)?;
+        Some(held.hold.in_words(state, policy, now))
+    };
+
     let main = describe::main_alert(group).map(|alert| &alert.key);
     let mut alerts: Vec<&TrackedAlert> = group.alerts.iter().collect();
     alerts.sort_by_key(|&alert| {
@@ -171,7 +181,7 @@ pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDe
         alerts: alerts
             .into_iter()
             .take(MAX_ALERTS)
-            .map(|alert| alert_details(alert, policy))
+            .map(|alert| alert_details(alert, hold_of(alert), policy))
             .collect(),
         firing_digest: hash(firing),
         timeline: group
@@ -182,7 +192,7 @@ pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDe
     }
 }
 
-fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
+fn alert_details(alert: &TrackedAlert, hold: Option<Held>, policy: &Policy) -> AlertDetails {
     AlertDetails {
         id: hash([
             alert.key.fingerprint.as_str(),
@@ -190,6 +200,7 @@ fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
         ]),
         text: describe::full_text(alert),
         is_firing: alert.firing,
+        hold,
         subject: GraphSubject::of(alert),
         shown_labels: alert
             .labels

@@ -32,6 +32,7 @@ use std::cmp::Reverse;
 use crate::describe;
 use crate::describe::causes::Causes;
 use crate::event::Suppression;
+use crate::hold::{self, Held};
 use crate::names::GroupId;
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
@@ -172,6 +173,8 @@ pub struct FiringGroup {
     pub cause: Option<GroupId>,
     /// Other alerts inhibit all of its alerts.
     pub inhibited: bool,
+    /// What holds its next message, or else its reminders.
+    pub hold: Option<Held>,
 }
 
 /// The groups that fire, the most severe first, then the oldest.
@@ -208,6 +211,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                     + usize::from(state.can_forget_sender(group, policy)),
                 cause: cause(state, &causes, id).cloned(),
                 inhibited: group.is_inhibited(),
+                hold: hold::of_group(state, policy, group, state.last_event_at),
             }
         })
         .collect();

@@ -6,10 +6,10 @@ use std::time::Duration;
 use super::line;
 use crate::describe;
 use crate::event::Suppression;
+use crate::hold::{self, Why};
 use crate::names::GroupId;
-use crate::plan;
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, Inhibition, State, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 use crate::text::{day_and_time, duration};
 use crate::time::Timestamp;
 use crate::webhook::Alert;
@@ -111,46 +111,20 @@ fn why(group: &Group, state: &State, policy: &Policy, now: Timestamp) -> Option<
         };
         return Some(format!("{what} until {}", time(until)));
     }
-    if !group.open {
-        return None;
+
+    let held = hold::of_group(state, policy, group, now)?;
+    match (held.why, held.until) {
+        (Why::Batch | Why::Delivery, _) if group.is_acknowledged() => {
+            Some("somebody is on it".to_owned())
+        }
+        // Its cause is listed, or it rings within minutes.
+        (Why::Explained, None) | (Why::Batch | Why::Delivery, _) => None,
+        // The time that is left shows a wrong time zone.
+        (Why::QuietHours, Some(until)) => {
+            Some(format!("{}, in {}", held.text, duration(until.since(now))))
+        }
+        _ => Some(held.text),
     }
-    if let Some(until) = group.maintenance_until
-        && until > now
-    {
-        return Some(format!("maintenance until {}", time(until)));
-    }
-    if let Some(suppression) = group.suppression
-        && suppression.lasts(now)
-    {
-        return Some(suppressed(suppression, policy, now));
-    }
-    // The time that is left shows a wrong time zone.
-    if let Some(until) = plan::held_until(group, state, policy)
-        && until > now
-    {
-        let left = duration(until.since(now));
-        return Some(format!(
-            "quiet hours, it rings at {}, in {left}",
-            time(until)
-        ));
-    }
-    let waits = group.firing().map(|alert| match alert.inhibition {
-        Inhibition::Over(until) if alert.fired_revision > group.heard_revision => until,
-        _ => now,
-    });
-    if let Some(until) = waits.min()
-        && until > now
-    {
-        return Some(format!("may end by itself, waits until {}", time(until)));
-    }
-    if group.is_acknowledged() {
-        return Some("somebody is on it".to_owned());
-    }
-    let until = group
-        .firing()
-        .filter_map(|alert| alert.held_return(now))
-        .min()?;
-    Some(format!("keeps returning, quiet until {}", time(until)))
 }
 
 fn suppressed(suppression: Suppression, policy: &Policy, now: Timestamp) -> String {

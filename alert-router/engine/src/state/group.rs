@@ -317,6 +317,11 @@ impl Group {
                 .any(|alert| alert.labels.get("alertname") == Some(PARTNER_DOWN))
     }
 
+    /// How often a warning that lasts rings.
+    pub(crate) fn warning_interval(&self, policy: &Policy) -> Duration {
+        self.reminder_interval.unwrap_or(policy.reminders.warning)
+    }
+
     /// The end of the quiet hours, if `at` is within them.
     pub(crate) fn quiet_until(&self, at: Timestamp, policy: &Policy) -> Option<Timestamp> {
         self.quiet_hours

@@ -8,6 +8,7 @@ use super::Group;
 use super::firing::Firing;
 use super::subject::Subject;
 use super::tracked_alert::alert_key;
+use super::waiting::Returned;
 use crate::names::{AlertKey, hash_number};
 use crate::reaction::FiringId;
 use crate::time::Timestamp;
@@ -20,12 +21,9 @@ pub(crate) const DAY: Duration = Duration::from_secs(24 * 3600);
 const FLAPPING: usize = 4;
 const HOUR: Duration = Duration::from_secs(3600);
 /// How long a flapping alert must keep firing, or stay resolved, before it causes another message.
-const STABLE_FOR: Duration = Duration::from_secs(15 * 60);
+pub(crate) const STABLE_FOR: Duration = Duration::from_secs(15 * 60);
 /// How long after the end of an alert a second Alertmanager may still deliver that it fires.
 const LATE_COPY: Duration = Duration::from_secs(600);
-/// How long a possible late copy is held back. The second Alertmanager sends the end at its next
-/// `group_interval`.
-const CORRECTION: Duration = Duration::from_secs(300);
 
 /// How often an alert fired within a day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -108,22 +106,22 @@ impl HistoryByAlert {
         self.within(HOUR, key, subject, at) >= FLAPPING
     }
 
-    /// Until when a new message about a firing is held back: if it may be a late copy, or if the
-    /// alert is flapping. `ended_at` is when the end of the alert was received.
-    pub(crate) fn held_until(
+    /// Whether a firing may be a late copy, or its alert is flapping. `ended_at` is when the end of
+    /// the alert was received.
+    pub(crate) fn returned(
         &self,
         alert: &Alert,
         ended_at: Option<Timestamp>,
         at: Timestamp,
-    ) -> Option<Timestamp> {
+    ) -> Option<Returned> {
         let key = alert_key(alert);
         let subject = Subject::of(alert);
         let has_just_ended = ended_at.is_some_and(|ended_at| at.since(ended_at) < LATE_COPY);
         if has_just_ended && self.has_fired_about(&key, subject) {
-            return Some(at.after(CORRECTION));
+            return Some(Returned::SameStart);
         }
         if self.is_flapping(&key, subject, at) {
-            return Some(at.after(STABLE_FOR));
+            return Some(Returned::Flapping);
         }
         None
     }

@@ -11,7 +11,9 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use super::rules_by_name::RulesByName;
-use super::{Group, Groups, Inhibition, TrackedAlert, nodes};
+use super::waiting::Cause;
+use super::{Group, Groups, TrackedAlert, nodes};
+use crate::hold;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{InhibitRule, Severity};
 use crate::time::Timestamp;
@@ -140,7 +142,7 @@ impl Inhibitions {
         }
         for (id, group) in groups.iter() {
             for alert in group.firing() {
-                if let Inhibition::By { source, .. } = &alert.inhibition {
+                if let Cause::Fires { source, .. } = &alert.cause {
                     inhibitions.link_again(&alert.reference(id), source);
                 }
             }
@@ -591,10 +593,8 @@ impl Entry {
         let mut entry = Self {
             severity: alert.severity,
             absent: alert.absent,
-            was_inhibited: matches!(
-                alert.inhibition,
-                Inhibition::By { .. } | Inhibition::Over(_)
-            ),
+            was_inhibited: matches!(alert.cause, Cause::Fires { .. })
+                || hold::rules::ends_unannounced_until(alert).is_some(),
             in_doubt: alert.doubt().is_some(),
             unknown: alert.is_unknown(),
             ..Self::default()
@@ -607,7 +607,7 @@ impl Entry {
         entry.subjects = alert.subjects().into_iter().map(str::to_owned).collect();
         entry.is_host_down = nodes::is_host_down(alert);
         entry.has_new_subject = alert.has_new_subject;
-        entry.is_quiet_return = alert.is_quiet_return || alert.held_until.is_some();
+        entry.is_quiet_return = alert.returned.is_some();
         entry.due = alert.key.starts_at.after(nodes::head_start(alert));
         entry.nodes = alert.annotations.get("nodes").map(Box::from);
         let mut labels = alert.labels.to_labels();

@@ -26,6 +26,7 @@ mod rules_by_name;
 pub(crate) mod subject;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
+pub(crate) mod waiting;
 pub(crate) mod watchdog;
 pub(crate) mod watched;
 
@@ -34,8 +35,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::names::{AttemptId, GroupId, TargetName};
-use crate::old_journals::format_1;
+use crate::apply::Recorded;
+use crate::names::{AlertRef, AttemptId, GroupId, TargetName};
+use crate::old_journals::{format_1, format_4};
 use crate::policy::Policy;
 use crate::time::Timestamp;
 
@@ -44,7 +46,7 @@ pub(crate) use groups::Groups;
 pub(crate) use index::Index;
 pub(crate) use inhibitions::{Inhibitions, MAX_TRIED};
 pub(crate) use target::{DeliveryState, TargetState};
-pub(crate) use tracked_alert::{Inhibition, TrackedAlert};
+pub(crate) use tracked_alert::TrackedAlert;
 
 /// Everything the engine remembers. The same events always give the same state.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -97,6 +99,8 @@ pub(crate) struct State {
     pub(crate) index: Index,
     #[serde(skip)]
     pub(crate) inhibitions: Inhibitions,
+    #[serde(skip)]
+    pub(crate) recorded: Recorded,
 }
 
 /// The sender of the router's own alerts. No sender can have this name, because names contain no
@@ -274,6 +278,12 @@ impl State {
             .or_else(|| self.groups.get_key_value(self.aliases.get(id)?))
     }
 
+    /// The alert behind a reference, if it fires.
+    pub(crate) fn firing(&self, alert: &AlertRef) -> Option<&TrackedAlert> {
+        let group = self.groups.get(&alert.group)?;
+        group.firing().find(|firing| firing.key == alert.key)
+    }
+
     /// The groups of the router's own alerts.
     pub(crate) fn own_groups(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
         let ids = self.index.own_alerts.iter();
@@ -312,7 +322,7 @@ impl State {
 
 /// The version of a checkpoint. Increase it if the state changes its shape, and convert the
 /// checkpoints of all releases when they are read. A new field with a default does not need it.
-pub const CHECKPOINT_VERSION: u32 = 4;
+pub const CHECKPOINT_VERSION: u32 = 5;
 
 /// Why a checkpoint cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -373,6 +383,7 @@ impl State {
             weekly_reports: self.weekly_reports.clone(),
             index: Index::default(),
             inhibitions: Inhibitions::default(),
+            recorded: Recorded::default(),
             ..*self
         }
     }
@@ -381,18 +392,21 @@ impl State {
     ///
     /// # Errors
     /// When the bytes are not a checkpoint of this or an earlier release.
-    pub(crate) fn from_bytes(bytes: &[u8]) -> Result<Self, RestoreError> {
+    pub(crate) fn from_bytes(bytes: &[u8], policy: &Policy) -> Result<Self, RestoreError> {
         if format_1::is_checkpoint(bytes) {
             return Ok(format_1::state(bytes)?);
         }
         let VersionOnly { version } = serde_json::from_slice(bytes)?;
-        if version != CHECKPOINT_VERSION {
+        if version != CHECKPOINT_VERSION && version != format_4::VERSION {
             return Err(RestoreError::Version {
                 found: version,
                 expected: CHECKPOINT_VERSION,
             });
         }
-        let StateOnly { state } = serde_json::from_slice(bytes)?;
+        let StateOnly { mut state } = serde_json::from_slice(bytes)?;
+        if version == format_4::VERSION {
+            format_4::add_waits(&mut state, bytes, policy)?;
+        }
         Ok(state)
     }
 }

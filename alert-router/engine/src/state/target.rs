@@ -76,7 +76,7 @@ pub(crate) struct DeliveryState {
     /// When the last message was sent that only said whether there is data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) data_sent_at: Option<Timestamp>,
-    /// The last notification was given up, so a partner must not take it as sent.
+    /// The last notification was given up, so nobody must take it as sent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) given_up: bool,
     /// The id of a main message that no longer exists, although a partner may still name it.

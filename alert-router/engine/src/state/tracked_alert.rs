@@ -5,8 +5,10 @@ use std::num::NonZeroU64;
 
 use serde::{Deserialize, Serialize};
 
-use super::certainty::{Certainty, UNKNOWN_AFTER};
+use super::certainty::Certainty;
 use super::subject::SUBJECTS;
+use super::waiting::{Cause, Returned};
+use crate::hold;
 use crate::labels::packed::{PackedLabels, packed_bytes, pairs};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::Severity;
@@ -63,9 +65,8 @@ pub(crate) struct TrackedAlert {
     /// It fires again with the same start, and every target was sent it before. It is not listed as
     /// new again.
     pub(crate) announced_before: bool,
-    /// It is back, and no target needs a message about that: it is muted, or keeps returning.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) is_quiet_return: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) returned: Option<Returned>,
     /// It has got another disk or node while it fired, at `changed_at`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_new_subject: bool,
@@ -77,45 +78,10 @@ pub(crate) struct TrackedAlert {
     /// Alertmanager's API has listed it, so its absence there means something.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) was_listed: bool,
-    /// No new notification is sent for it before this time, because it may be a late copy or flaps.
-    pub(crate) held_until: Option<Timestamp>,
-    /// Whether another alert inhibits it.
-    #[serde(default, skip_serializing_if = "Inhibition::is_none")]
-    pub(crate) inhibition: Inhibition,
+    #[serde(default, skip_serializing_if = "Cause::is_none")]
+    pub(crate) cause: Cause,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) certainty: Option<Box<Certainty>>,
-}
-
-/// Whether another alert inhibits one, so that it is not announced by itself.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Inhibition {
-    /// No alert does.
-    #[default]
-    None,
-    /// An alert that does may arrive until then.
-    Possible(Timestamp),
-    /// This alert does, or did until both ended.
-    By {
-        source: Box<AlertRef>,
-        /// Every target was sent it before.
-        announced: bool,
-    },
-    /// The alert that did has ended, or may follow minutes later. If this one ends until then, it
-    /// is not announced.
-    Over(Timestamp),
-}
-
-impl Inhibition {
-    fn is_none(&self) -> bool {
-        *self == Self::None
-    }
-
-    /// Moves the times by the router's clock, which was changed by `by_ms` milliseconds.
-    pub(crate) fn shift(&mut self, by_ms: i64) {
-        if let Self::Possible(until) | Self::Over(until) = self {
-            *until = until.shifted(by_ms);
-        }
-    }
 }
 
 impl TrackedAlert {
@@ -142,13 +108,12 @@ impl TrackedAlert {
             fired_revision: revision,
             continues: None,
             announced_before: false,
-            is_quiet_return: false,
+            returned: None,
             has_new_subject: false,
             superseded: false,
             absent: false,
             was_listed: false,
-            held_until: None,
-            inhibition: Inhibition::None,
+            cause: Cause::None,
             certainty: None,
         };
         tracked.update(alert);
@@ -220,7 +185,6 @@ impl TrackedAlert {
         self.firing = false;
         self.changed_at = at;
         self.ended_at = Some(ended_at.max(self.key.starts_at));
-        self.held_until = None;
         self.absent = false;
     }
 
@@ -230,33 +194,30 @@ impl TrackedAlert {
         &mut self,
         at: Timestamp,
         revision: u64,
-        held_until: Option<Timestamp>,
+        returned: Option<Returned>,
         sent_to_all: u64,
     ) {
         self.announced_before |= self.fired_revision <= sent_to_all;
-        self.held_until = held_until;
-        self.inhibition = Inhibition::None;
+        self.returned = returned;
+        self.cause = Cause::None;
         self.certainty = None;
         self.firing = true;
         self.changed_at = at;
         self.ended_at = None;
         self.fired_revision = revision;
         self.continues = None;
-        self.is_quiet_return = false;
         self.has_new_subject = false;
     }
 
     /// Whether a target that was sent its group up to `sent_revision` must still hear of it.
     pub(crate) fn is_unsent(&self, sent_revision: u64) -> bool {
-        self.fired_revision > sent_revision && !self.is_quiet_return
+        self.fired_revision > sent_revision && !self.is_quiet_return()
     }
 
-    /// Until when it causes no message because it keeps returning, if that is after `at`.
-    pub(crate) fn held_return(&self, at: Timestamp) -> Option<Timestamp> {
-        if !self.is_quiet_return {
-            return None;
-        }
-        self.held_until.filter(|until| *until > at)
+    /// Whether it is back, and no target needs a message about that: it is muted, or keeps
+    /// returning.
+    pub(crate) fn is_quiet_return(&self) -> bool {
+        self.returned.is_some_and(Returned::is_quiet)
     }
 
     /// The revision from which on a message names what it is about.
@@ -266,26 +227,11 @@ impl TrackedAlert {
 
     /// Whether another alert inhibits it, or did until it ended.
     pub(crate) fn is_inhibited(&self) -> bool {
-        match self.inhibition {
-            Inhibition::By { .. } => true,
-            Inhibition::Over(until) => self.end_reported_at().is_some_and(|at| at < until),
-            Inhibition::None | Inhibition::Possible(_) => false,
+        if matches!(self.cause, Cause::Fires { .. }) {
+            return true;
         }
-    }
-
-    /// From when on it may be announced, as far as other alerts and its own end are concerned.
-    pub(crate) fn announced_from(&self) -> Timestamp {
-        let after_others = match self.inhibition {
-            Inhibition::Possible(until) | Inhibition::Over(until) => until,
-            Inhibition::None | Inhibition::By { .. } => Timestamp::default(),
-        };
-        match self.end_reported_at() {
-            // Most likely it is over. If nothing confirms that, it is announced as unknown.
-            Some(at) if self.firing && !self.is_unknown() => {
-                after_others.max(at.after(UNKNOWN_AFTER))
-            }
-            _ => after_others,
-        }
+        let ended_at = self.end_reported_at();
+        ended_at.is_some() && ended_at < hold::rules::ends_unannounced_until(self)
     }
 
     /// When its present fault began: that of its newest subject, if it has got one since its start.

@@ -188,7 +188,7 @@ fn bytes_that_are_no_checkpoint_are_refused() {
     assert_eq!(error(b""), "damaged checkpoint");
     assert_eq!(
         error(br#"{"version": 99, "state": {}}"#),
-        "checkpoint of version 99, this engine reads 4"
+        "checkpoint of version 99, this engine reads 5"
     );
     assert_eq!(
         error(br#"{"version": 4, "state": {}}"#),

@@ -39,7 +39,7 @@ fn a_warning_waits_until_the_morning_and_a_critical_alert_does_not() {
     let waiting = world.engine.muted(world.now, &[]);
     assert_eq!(
         Vec::from_iter(waiting.iter().map(|one| one.why.as_str())),
-        ["quiet hours, it rings at 07:00, in 4 h 50 min"]
+        ["quiet hours until 07:00, in 4 h 50 min"]
     );
     world.wait(UNTIL_MORNING);
     assert_eq!(world.engine.muted(world.now, &[]), []);

@@ -70,7 +70,10 @@ fn one_that_stays_rings_and_a_later_one_does_not_wait() {
     let stays = alert(&world, ABSENCE[2], "home: mail is not delivered");
     fire(&mut world, &stays);
     let listed = world.engine.muted(world.now, &[]);
-    assert_eq!(listed[0].why, "may end by itself, waits until 02:30");
+    assert_eq!(
+        listed[0].why,
+        "the router has just started and it may end by itself, so it waits until 02:30"
+    );
     assert_eq!(messages(&mut world, 19 * MINUTE), [""; 0]);
     assert_eq!(messages(&mut world, 2 * MINUTE).len(), 1);
     let later = alert(&world, ABSENCE[0], "pi-2: another router is down");

@@ -112,7 +112,7 @@ impl Journal {
             {
                 let counts = alert["firing"] == true
                     && alert["severity"] != "Info"
-                    && alert["inhibition"]["By"].is_null();
+                    && alert["cause"]["Fires"].is_null();
                 if let Some(name) = alert["labels"]["pool"].as_str().filter(|_| counts) {
                     things.push((GroupId(id.clone()), name.to_owned()));
                 }

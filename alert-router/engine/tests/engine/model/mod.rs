@@ -203,7 +203,7 @@ impl Model {
                         .insert((target.clone(), group.clone(), key.clone()));
                 }
                 // A warning that keeps returning is back without a message.
-                (DecisionKind::Suppressed, _) if key.fingerprint.contains("warning") => {
+                (DecisionKind::Held, _) if decision.reason.starts_with("keeps returning") => {
                     self.explained.insert((group.clone(), key.clone()));
                 }
                 (DecisionKind::Inhibited, _) => {

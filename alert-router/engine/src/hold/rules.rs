@@ -1,0 +1,189 @@
+//! The holds of an alert, of the message that names it, and of its reminders. The longest counts.
+
+use std::time::Duration;
+
+use super::{Hold, NO_END, Reason};
+use crate::event::Suppression;
+use crate::policy::{Policy, Severity};
+use crate::state::certainty::UNKNOWN_AFTER;
+use crate::state::history::STABLE_FOR;
+use crate::state::waiting::{Cause, Returned, Wait};
+use crate::state::{DeliveryState, Group, TargetState, TrackedAlert, nodes};
+use crate::time::Timestamp;
+use crate::traits::AlertKind;
+
+/// How long an alert that others can explain waits for them.
+pub(crate) const CAUSE_ARRIVES: Duration = Duration::from_secs(10);
+/// The same for a critical alert.
+const CAUSE_OF_CRITICAL_ARRIVES: Duration = Duration::from_secs(3);
+/// How long an alert may outlast its cause: Alertmanager reports an end within its
+/// `group_interval` of a minute.
+const AFTER_CAUSE: Duration = Duration::from_secs(90);
+/// The same after the fault of a node or a cluster. Pods take minutes, and rules look back.
+const AFTER_CLUSTER: Duration = Duration::from_secs(10 * 60);
+/// How long after the start of a router an alert about its absence may go on. The rules about
+/// Alertmanager look back for up to 15 minutes.
+const AFTER_START: Duration = Duration::from_secs(20 * 60);
+/// The same for an alert about its node, which has to join its cluster again.
+const NODE_AFTER_START: Duration = Duration::from_secs(5 * 60);
+/// How long after a cluster's last Watchdog alert the alert about its hosts arrives: up to two
+/// minutes until the power fails, the ten that the alert waits, and one on its way.
+const HOSTS_ARE_DOWN: Duration = Duration::from_secs(13 * 60);
+/// How long a possible late copy is held back. The second Alertmanager sends the end at its next
+/// `group_interval`.
+pub(crate) const LATE_COPY_ENDS: Duration = Duration::from_secs(300);
+/// A warning that fires for this long no longer comes and goes.
+const STAYS: Duration = Duration::from_secs(4 * 3600);
+/// A warning that joins waits this long after the last message about its group, so that those that
+/// follow share its message.
+const AFTER_MESSAGE: Duration = Duration::from_secs(120);
+/// How long "I'm on it" holds reminders back.
+pub(crate) const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
+
+impl Wait {
+    /// How long an alert waits after that has happened.
+    pub(crate) fn length(self, alert: &TrackedAlert) -> Duration {
+        match self {
+            Self::Arrived if alert.severity == Severity::Critical => CAUSE_OF_CRITICAL_ARRIVES,
+            Self::Arrived => CAUSE_ARRIVES,
+            Self::BeforeNode => nodes::head_start(alert),
+            Self::CauseEnded => AFTER_CAUSE,
+            Self::ClusterRecovered if AlertKind::SlowToEnd.fits(&alert.labels) => AFTER_CLUSTER * 2,
+            Self::ClusterRecovered => AFTER_CLUSTER,
+            Self::RouterBack => AFTER_START,
+            Self::NodeBack => NODE_AFTER_START,
+            Self::ClusterSilent => HOSTS_ARE_DOWN,
+        }
+    }
+}
+
+/// The end of a wait of minutes. An alert that ends before, as after a reboot, needs no message.
+pub(crate) fn ends_unannounced_until(alert: &TrackedAlert) -> Option<Timestamp> {
+    match alert.cause {
+        Cause::Wait(wait, since) if wait != Wait::Arrived => Some(since.after(wait.length(alert))),
+        _ => None,
+    }
+}
+
+/// What holds an alert that nothing explains: it waits for a cause, or may be over.
+fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
+    let for_cause = match alert.cause {
+        Cause::Wait(wait, since) => Some(Hold::new(
+            Reason::Waits(wait),
+            since.after(wait.length(alert)),
+        )),
+        Cause::None | Cause::Fires { .. } => None,
+    };
+
+    // If nothing confirms its end, it is announced as unknown.
+    let reported_end = alert.end_reported_at().filter(|_| !alert.is_unknown());
+    let for_proof = reported_end.map(|at| Hold::new(Reason::MayBeOver, at.after(UNKNOWN_AFTER)));
+    for_cause.max(for_proof)
+}
+
+/// What holds an alert because of the way in which it has come back.
+pub(crate) fn of_return(alert: &TrackedAlert, group: &Group, policy: &Policy) -> Option<Hold> {
+    let returned = alert.returned?;
+    let until = match returned {
+        Returned::SameStart => alert.changed_at.after(LATE_COPY_ENDS),
+        Returned::Flapping => alert.changed_at.after(STABLE_FOR),
+        // It rings as often as a warning that lasts.
+        Returned::Often(last_message_at) => last_message_at
+            .after(group.warning_interval(policy))
+            .min(alert.changed_at.after(STAYS)),
+        // It is no news, so no message waits for it.
+        Returned::Muted => return None,
+    };
+    Some(Hold::new(Reason::Returned(returned), until))
+}
+
+/// What holds the first message about a group. The first of its most severe alerts brings it.
+pub(crate) fn of_first_message(
+    group: &Group,
+    target: &TargetState,
+    policy: &Policy,
+) -> Option<Hold> {
+    let severity = group.severity();
+    let most_severe = group.uninhibited().filter(|one| one.severity == severity);
+    let of_alerts = most_severe.map(of_cause).min().flatten();
+
+    // A new target gets the warnings that fire already in one message.
+    if severity == Severity::Warning && group.started_at() < target.added_at {
+        let settled_at = target.added_at.after(policy.settle);
+        return of_alerts.max(Some(Hold::new(Reason::NewTarget, settled_at)));
+    }
+    of_alerts
+}
+
+/// What holds a later message about new alerts. The first of them brings it.
+pub(crate) fn of_news<'a>(
+    news: impl Iterator<Item = &'a TrackedAlert>,
+    group: &Group,
+    policy: &Policy,
+) -> Option<Hold> {
+    let holds = news.map(|alert| of_cause(alert).max(of_return(alert, group, policy)));
+    holds.min().flatten()
+}
+
+/// What holds a warning that joins a group, besides that.
+pub(crate) fn of_joining(delivery: &DeliveryState) -> Option<Hold> {
+    let until = delivery.last_message_at()?.after(AFTER_MESSAGE);
+    Some(Hold::new(Reason::AfterMessage, until))
+}
+
+/// What holds the infos that are collected from `since` on.
+pub(crate) fn of_infos(since: Timestamp, policy: &Policy) -> Hold {
+    Hold::new(Reason::Infos, since.after(policy.info_every))
+}
+
+/// What holds a message with a sound that is otherwise due at `due_at`.
+pub(crate) fn of_sound(
+    group: &Group,
+    severity: Severity,
+    due_at: Timestamp,
+    policy: &Policy,
+) -> Option<Hold> {
+    let maintenance = of_maintenance(group, due_at);
+    if severity == Severity::Critical {
+        return maintenance;
+    }
+
+    // The maintenance may end within the quiet hours.
+    let free_at = maintenance.as_ref().map_or(due_at, |hold| hold.until);
+    let quiet_until = group.quiet_until(free_at, policy);
+    maintenance.max(quiet_until.map(|until| Hold::new(Reason::QuietHours, until)))
+}
+
+pub(super) fn of_maintenance(group: &Group, at: Timestamp) -> Option<Hold> {
+    let until = group.maintenance_until.filter(|until| *until > at)?;
+    Some(Hold::new(Reason::Maintenance, until))
+}
+
+/// Why a person needs no reminder of a group. It has one for all its alerts, so the most severe
+/// ones decide.
+pub(crate) fn of_reminders(group: &Group, at: Timestamp, policy: &Policy) -> Option<Hold> {
+    let severity = group.severity();
+    let most_severe = group.uninhibited().filter(|one| one.severity == severity);
+    let of_alerts = most_severe.map(|alert| {
+        let keeps_returning = of_return(alert, group, policy)
+            .filter(|hold| alert.is_quiet_return() && hold.until > at);
+        of_mute(alert, group).max(keeps_returning)
+    });
+
+    let acknowledged_at = group.acknowledged_at.filter(|_| group.is_acknowledged());
+    let acknowledged =
+        acknowledged_at.map(|since| Hold::new(Reason::Acknowledged, since.after(ACKNOWLEDGED)));
+    of_alerts.min().flatten().max(acknowledged)
+}
+
+pub(super) fn of_mute(alert: &TrackedAlert, group: &Group) -> Option<Hold> {
+    Some(Hold::new(Reason::Muted, group.mute_of(alert)?))
+}
+
+/// Alertmanager repeats no alert that it suppresses, and without that there is no reminder.
+pub(super) fn of_alertmanager(group: &Group, at: Timestamp) -> Option<Hold> {
+    Some(match group.suppression.filter(|one| one.lasts(at))? {
+        Suppression::Silenced(until) => Hold::new(Reason::Silenced, until),
+        Suppression::Inhibited => Hold::new(Reason::InhibitedInAlertmanager, NO_END),
+    })
+}
