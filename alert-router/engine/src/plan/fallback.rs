@@ -1,11 +1,12 @@
 //! A fallback is a target that is sent only what none of the others has accepted in time.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use super::pending::{Pending, Unaccepted, announcement, pending};
 use crate::names::TargetName;
 use crate::notification::{Digest, Kind};
-use crate::policy::Policy;
+use crate::policy::{Policy, Severity};
 use crate::state::{Group, TargetState};
 
 /// The notification about `group` that `target` must still be sent. If it is a fallback, new
@@ -29,9 +30,11 @@ pub(crate) fn pending_or_fallback(
     let is_regular =
         |other: &&TargetName| !group.fallbacks.contains_key(other) && policy.is_audible(other);
     let mut unaccepted: Option<Unaccepted> = None;
+    let mut are_all_stopped = true;
     for other in group.delivery_states.keys().filter(is_regular) {
         let other_state = target_states.get(other)?;
         let waiting = announcement(group, other, policy, other_state)?;
+        are_all_stopped &= other_state.stop_reason.is_some();
         // What another target has announced is no news here either.
         if waiting.kind != Kind::Reminder {
             own.announced = own.announced.max(waiting.announced);
@@ -52,9 +55,13 @@ pub(crate) fn pending_or_fallback(
             });
         }
     }
+
+    // A stopped target is seldom tried, and a critical alert must not wait for that.
+    let is_urgent = are_all_stopped && own.severity == Severity::Critical;
+    let after = if is_urgent { Duration::ZERO } else { *after };
     let due_at = unaccepted
         .as_ref()
-        .map_or(own.since, |unaccepted| unaccepted.since.after(*after));
+        .map_or(own.since, |unaccepted| unaccepted.since.after(after));
     Some(Pending {
         since: due_at,
         ready_at: own.ready_at.max(due_at),

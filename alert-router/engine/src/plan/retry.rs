@@ -16,7 +16,7 @@ pub(crate) const PATIENCE: Duration = Duration::from_secs(300);
 
 /// Seconds between retries of a mail. A server with greylisting accepts the same mail after some
 /// minutes. One retry is after half an hour, when a target that still fails is reported.
-const GREYLISTING: [u64; 13] = [30, 50, 50, 50, 50, 50, 50, 90, 180, 600, 600, 2400, 3600];
+const GREYLISTING: [u64; 13] = [30, 40, 40, 40, 50, 50, 50, 50, 100, 600, 750, 2400, 3600];
 /// Seconds between retries while a target is unreachable; short, so that critical alerts follow
 /// soon after an outage.
 const UNREACHABLE: [u64; 6] = [1, 2, 4, 8, 16, 30];
@@ -100,7 +100,7 @@ mod tests {
             greylisting: true,
             ..Capabilities::default()
         };
-        for (tries, seconds) in [(1, 30), (7, 50), (9, 180), (13, 3600), (40, 3600)] {
+        for (tries, seconds) in [(1, 30), (7, 50), (9, 100), (13, 3600), (40, 3600)] {
             let waited = message_wait(
                 can,
                 &Failures {

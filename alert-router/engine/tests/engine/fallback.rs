@@ -189,3 +189,19 @@ fn a_refused_alert_goes_to_the_fallback_and_a_refused_edit_does_not() {
         [Kind::Firing]
     );
 }
+
+#[test]
+fn a_critical_alert_does_not_wait_for_a_target_that_is_stopped() {
+    let mut world = World::new(mail_after_discord());
+    world.apply(&gjallarhorn_engine::event::Event::TargetGone {
+        target: discord(),
+        reason: "Discord 404".to_owned(),
+    });
+    world.deliver_all(&mail());
+
+    world.receive(hook("w", &[warning("usb")]));
+    world.receive(hook("a", &[critical("tank")]));
+    let letter = world.deliver_next(&mail());
+    assert!(world.line(&letter).contains("pool tank"));
+    assert_eq!(world.start(&mail()), None);
+}
