@@ -13,10 +13,20 @@ use crate::policy::Matcher;
 /// By the names of the alerts. A test reads the file, so it is never refused here.
 static ALL: LazyLock<BTreeMap<&str, Traits>> =
     LazyLock::new(|| serde_json::from_str(GENERATED).unwrap_or_default());
+/// The names of each kind. They are few, and each alert of a storm is looked up many times.
+static NAMES: LazyLock<BTreeMap<AlertKind, Vec<&str>>> = LazyLock::new(|| {
+    let mut names: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (name, traits) in ALL.iter() {
+        for kind in &traits.kinds {
+            names.entry(*kind).or_default().push(*name);
+        }
+    }
+    names
+});
 const GENERATED: &str = include_str!("../../../rules/traits.json");
 
 /// A word in the `kinds` of an alert.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AlertKind {
     /// It says that its host does not answer, and names those that went away with it.
@@ -64,7 +74,7 @@ struct Traits {
 impl AlertKind {
     /// Whether the alert of this name is of this kind.
     pub fn includes(self, name: &str) -> bool {
-        ALL.get(name).is_some_and(|of| of.kinds.contains(&self))
+        self.names().contains(&name)
     }
 
     /// The same for the labels of an alert.
@@ -74,8 +84,11 @@ impl AlertKind {
 
     /// A regular expression for the names of all such alerts.
     pub(crate) fn pattern(self) -> String {
-        let names = ALL.keys().copied().filter(|name| self.includes(name));
-        Vec::from_iter(names).join("|")
+        self.names().join("|")
+    }
+
+    fn names(self) -> &'static [&'static str] {
+        NAMES.get(&self).map_or(&[], Vec::as_slice)
     }
 }
 

@@ -2,11 +2,13 @@
 //! turn green with that host alone, so its end waits until the others are back or have a message of
 //! their own.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use super::Context;
 use crate::hold;
 use crate::names::GroupId;
+use crate::state::waiting::Cause;
 use crate::state::{Group, State, nodes};
 use crate::time::Timestamp;
 
@@ -21,9 +23,10 @@ impl Group {
 impl State {
     /// Decides until when the ends of such messages wait.
     pub(super) fn hold_ends_about_hosts(&mut self, context: &Context<'_>) {
-        let away = self.hosts_without_message();
+        let away = LazyCell::new(|| self.hosts_without_message());
         let mut changes: Vec<(GroupId, Timestamp)> = Vec::new();
-        for (id, group) in self.groups.iter().filter(|(_, group)| !group.open) {
+        let ended = self.index.closed_unsent.iter();
+        for (id, group) in ended.filter_map(|(_, id)| self.groups.get_key_value(id)) {
             let alerts = group
                 .alerts
                 .iter()
@@ -49,7 +52,7 @@ impl State {
         let open = self.groups.values().filter(|group| group.open);
         for alert in open
             .flat_map(Group::firing)
-            .filter(|alert| nodes::is_host_down(alert))
+            .filter(|alert| matches!(alert.cause, Cause::Wait(..)) && nodes::is_host_down(alert))
         {
             if let Some(until) = hold::rules::ends_unannounced_until(alert) {
                 away.extend(

@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::{Held, Hold, NO_END, Reason, rules};
+use super::{Held, Hold, NO_END, Reason, Why, rules};
 use crate::names::{AlertKey, TargetName};
 use crate::plan;
 use crate::policy::{Policy, Severity};
@@ -55,7 +55,11 @@ pub(crate) fn of_alerts<'a>(
     let mut held = Vec::new();
     for alert in group.firing() {
         let naming = awaited.iter().filter(|message| message.names(alert));
-        let of_message = naming.map(|message| &message.hold).min().cloned();
+        // The longest hold of all targets counts, and a target that fails only after that.
+        let of_message = naming
+            .map(|message| &message.hold)
+            .max_by_key(|hold| (hold.why() != Why::Delivery, hold.until))
+            .cloned();
         let untold = of_inhibition(alert)
             .or(of_message)
             .or_else(|| without_message(alert, group, targets(), now));
