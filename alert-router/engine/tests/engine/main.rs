@@ -17,6 +17,7 @@ mod format_1;
 mod golden;
 mod gone;
 mod grafana;
+mod holds;
 mod inhibitions;
 mod intake;
 mod late;

@@ -10,6 +10,7 @@
 //! - a message about something that fires lists exactly the alerts that it explains;
 //! - every warning and critical that fires was named by the first line of a message that rang, or
 //!   was listed in a digest;
+//! - every warning and critical that was not named has a reason, which the ledger has too;
 //! - the clock, once it was told, has nothing left to do until later;
 //! - checkpoint and journal make the same engine, byte for byte; every table keeps its bound.
 //!
@@ -20,6 +21,7 @@ mod chain;
 mod faults;
 mod journal;
 mod peer;
+mod reasons;
 mod sender;
 mod subjects;
 
@@ -131,6 +133,8 @@ struct Model {
     explained: BTreeSet<(GroupId, AlertKey)>,
     /// The things that a message with a sound has named to a target since they last began to fail.
     named: BTreeSet<(TargetName, String)>,
+    /// What the ledger last said about the hold of each thing.
+    reasons: BTreeMap<String, String>,
     deliveries: u64,
 }
 
@@ -147,6 +151,7 @@ impl Model {
             urgent: BTreeMap::new(),
             explained: BTreeSet::new(),
             named: BTreeSet::new(),
+            reasons: BTreeMap::new(),
             deliveries: 0,
         };
         let configured = model.journal.engine.event_for_policy();
@@ -161,7 +166,7 @@ impl Model {
         if routes.fallback.is_some() {
             routes.targets.clone()
         } else {
-            vec![discord(), mail()]
+            Vec::from_iter(self.journal.engine.policy().targets.keys().cloned())
         }
     }
 
@@ -178,6 +183,11 @@ impl Model {
             if matches!(decision.what, DecisionKind::Fired | DecisionKind::Refired) {
                 self.named
                     .retain(|(_, thing)| !key.fingerprint.ends_with(thing));
+            }
+            if matches!(decision.what, DecisionKind::Held | DecisionKind::Inhibited) {
+                let thing = key.fingerprint.rsplit('-').next().unwrap();
+                self.reasons
+                    .insert(thing.to_owned(), decision.reason.clone());
             }
             match (decision.what, &decision.target) {
                 (DecisionKind::Fired | DecisionKind::Refired | DecisionKind::Resolved, _) => {
@@ -279,6 +289,7 @@ impl Model {
             }
         }
         self.journal.check_bounds();
+        self.check_reasons();
     }
 
     fn receive(&mut self, webhook: gjallarhorn_engine::Webhook) {
@@ -300,6 +311,7 @@ impl Model {
             return;
         };
         self.check_order(&notification);
+        self.check_not_held(&notification);
         self.apply(&Event::Started {
             notification: notification.clone(),
         });
@@ -370,6 +382,8 @@ impl Model {
         for attempt in self.journal.engine.in_flight() {
             self.apply(&Event::Interrupted { attempt });
         }
+        // A router tells its engine the time as it starts.
+        self.apply(&Event::Clock);
     }
 
     /// Everything ends, and all of it is told.
@@ -503,6 +517,14 @@ proptest! {
     #[test]
     fn whatever_happens_with_alerts_that_explain_others(steps in prop::collection::vec(steps(), 1..60)) {
         run(Policy { inhibit_rules: in_circles(), ..policy() }, &steps);
+    }
+
+    #[test]
+    fn whatever_happens_to_one_target(steps in prop::collection::vec(steps(), 1..60)) {
+        let quiet_hours = QuietHours { from: 3 * 3600, until: 7 * 3600 };
+        let mut policy = Policy { inhibit_rules: in_circles(), quiet_hours, ..policy() };
+        policy.targets.remove(&mail());
+        run(policy, &steps);
     }
 
     #[test]
