@@ -200,7 +200,7 @@ impl TrackedAlert {
         if lacks_details {
             stored.remove(SUBJECTS);
         }
-        // A list may shrink for a while. The next one is compared with the last that was news.
+        // The next list is compared with the last that was not empty.
         if !self.lacks_subject_of(alert) {
             stored.extend(self.annotations.get(SUBJECTS).map(|last| (SUBJECTS, last)));
         }

@@ -50,14 +50,54 @@ fn a_list_that_was_not_known_is_fetched_at_once_so_that_the_next_disk_rings() {
     }
 }
 
+/// A world in which an alert has rung, and nobody has reacted.
+fn told(alert: Alert) -> World {
+    let mut world = World::new(policy());
+    world.receive(hook("g", &[alert])).deliver_all(&discord());
+    world
+}
+
+/// The second list is that of MinIO, which only counts its drives.
 #[test]
-fn a_list_that_shrinks_and_grows_again_rings_only_with_another_disk() {
-    let mut world = muted(lost("sda sdb"));
-    world.wait(HOUR).receive(hook("g", &[lost("sda")]));
-    assert!(!rings(&mut world, "sda sdb"));
-    assert_eq!(crate::reactions::muted(&world).len(), 1);
-    world.wait(HOUR).receive(hook("g", &[lost("sda")]));
-    assert!(rings(&mut world, "sda sdc"));
+fn a_disk_that_is_lost_after_a_repair_rings() {
+    for (both, one) in [("sda sdb", "sda"), ("1 2", "1")] {
+        let mut world = told(lost(both));
+        assert!(!rings(&mut world, one));
+        assert!(rings(&mut world, both));
+        assert!(!rings(&mut world, both));
+    }
+}
+
+#[test]
+fn a_list_that_only_shrinks_or_is_empty_for_a_while_rings_nothing() {
+    for begin in [told, muted] {
+        let mut world = begin(lost("sda sdb sdc"));
+        let mutes = crate::reactions::muted(&world).len();
+        assert!(!rings(&mut world, "sda sdb"));
+
+        // What a rule finds without data is not the list.
+        for (state, disks) in [("fault", ""), ("no_data", ""), ("no_data", "sda")] {
+            let now = world.wait(MINUTE).now;
+            world.receive(hook("g", &[seen(&lost(disks), state, now, now)]));
+            let now = world.wait(MINUTE).now;
+            world.receive(hook("g", &[seen(&lost("sda sdb"), "fault", now, now)]));
+            let kinds = world.deliver_all(&discord());
+            assert!(kinds.iter().all(|kind| *kind == Kind::Edit), "{kinds:?}");
+        }
+
+        assert!(!rings(&mut world, "sda"));
+        assert_eq!(crate::reactions::muted(&world).len(), mutes);
+        assert!(rings(&mut world, "sda sdd"));
+    }
+}
+
+#[test]
+fn the_late_copy_of_a_shorter_list_is_no_repair() {
+    let later = START.after(std::time::Duration::from_secs(1));
+    let both = seen(&lost("sda sdb"), "fault", later, later);
+    let mut world = told(both.clone());
+    world.receive(hook("g", &[seen(&lost("sda"), "fault", START, START)]));
+    assert!(!rings_for(&mut world, both));
 }
 
 /// An alert of ours about locked datasets. The rule of 0.6.0 listed none.
