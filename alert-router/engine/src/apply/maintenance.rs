@@ -96,6 +96,7 @@ impl State {
             .map(of_host)
             .min()
             .flatten()
+            .max(self.maintenance_of_thing(alert, at))
         {
             _ if AlertKind::NeverPlanned.fits(&alert.labels) => None,
             None if follows_any_node(alert, policy) => {
@@ -110,6 +111,15 @@ impl State {
             group.firing().map(of_alert).min().flatten()
         };
         until.or(group.maintenance_until.map(|until| until.min(at)))
+    }
+
+    /// Until when a person works on the backup, website or other thing that an alert is about. The
+    /// whole name counts, so that the host `wiki` is not the website `wiki.example.org`.
+    fn maintenance_of_thing(&self, alert: &TrackedAlert, at: Timestamp) -> Option<Timestamp> {
+        let names = nodes::other_names(&alert.labels);
+        let is_named = |name: &str| names.iter().any(|one| one.eq_ignore_ascii_case(name));
+        let named = self.maintenance.iter().filter(|(name, _)| is_named(name));
+        named.map(|(_, until)| *until).max().filter(|end| *end > at)
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) const MAX_LINE: usize = 110;
 const MAX_REASON: usize = 32;
 /// A clock before 2020 was never set (a Raspberry Pi has no battery for it), so delays cannot be
 /// computed from it.
-const CLOCK_SET: Timestamp = Timestamp::from_secs(1_577_836_800);
+pub(super) const CLOCK_SET: Timestamp = Timestamp::from_secs(1_577_836_800);
 
 /// The mark of a severity.
 pub(super) const fn mark(severity: Severity) -> &'static str {

@@ -5,10 +5,11 @@
 //! styles, and `push` a title and plain text, for the other kinds of targets. `details` describes a
 //! group for its page. `escape` escapes text for Discord, and the template `mail.html` for a mail.
 //!
-//! `unknown` has the words for an alert without data, `muted` lists what does not ring, and
-//! `report` lays out the weekly report.
+//! `unknown` has the words for an alert without data, `age` those for an old text, `muted` lists
+//! what does not ring, and `report` lays out the weekly report.
 
 mod action;
+mod age;
 mod chat;
 mod cluster_name;
 mod consequences;
@@ -118,6 +119,7 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
             None => Content::without_group(notification),
         },
     };
+    age::add(&mut content, state, policy, notification);
     consequences::add(&mut content, state, notification);
     consequences::add_causes(&mut content, state, notification);
     if state.takes_reactions(notification) && !content.resolved {
@@ -246,4 +248,11 @@ fn shared_labels(group: &Group) -> Labels {
     let mut labels = first.labels.to_labels();
     group.retain_shared(&mut labels);
     labels
+}
+
+impl FiringGroup {
+    /// What a maintenance may call the thing that it is about, apart from its host.
+    pub fn other_names(&self) -> Vec<String> {
+        crate::state::nodes::other_names(&(&self.shared_labels).into())
+    }
 }

@@ -1,10 +1,12 @@
-//! The nodes that an alert is about, for a maintenance and for inhibit rules.
+//! The nodes and other things that an alert is about, for a maintenance and for inhibit rules.
 
-use gjallarhorn_text::host::short;
+use gjallarhorn_text::host::{short, without_port};
 use std::time::Duration;
 
 use super::TrackedAlert;
-use crate::labels::affected_object::host;
+use crate::labels::affected_object::{AffectedObject, HOST, POD, Scope, host};
+use crate::labels::packed::PackedLabels;
+use crate::labels::pod_name::deployment_of;
 use crate::traits::{self, AlertKind};
 
 /// More nodes than an alert of a small cluster names.
@@ -25,6 +27,50 @@ pub(crate) fn short_names(alert: &TrackedAlert) -> Vec<String> {
         .take(MAX_NODES)
         .map(|name| short(name).to_ascii_lowercase())
         .collect()
+}
+
+/// The names of the one thing, other than a host, with which the message about an alert begins: a
+/// backup, a website, a UPS, an object in Kubernetes or a cluster.
+pub(crate) fn other_names(labels: &PackedLabels) -> Vec<String> {
+    if let Some(target) = labels.get("target") {
+        return with_server(target);
+    }
+    if let Some(name) = labels.get("asset").or(labels.get("ups")) {
+        return vec![name.to_owned()];
+    }
+    let instance = labels.get("instance");
+    if instance.is_none()
+        && let Some((namespace, app)) = labels.get("namespace").zip(labels.get("app"))
+    {
+        return vec![format!("{namespace}/{app}")];
+    }
+
+    match AffectedObject::from_labels(labels) {
+        Some(object) if instance.is_some_and(|url| url.contains("://")) => {
+            with_server(&object.name)
+        }
+        Some(object) if object.kind == &POD => {
+            let workload = deployment_of(&object.name).map(str::to_owned);
+            Vec::from_iter(workload.into_iter().chain([object.name]))
+        }
+        Some(object) if object.kind.scope != Scope::Host && object.kind != &HOST => {
+            vec![object.name]
+        }
+        // Prometheus may put `cluster` on the alerts of each host too.
+        _ if instance.is_some() => Vec::new(),
+        _ => {
+            let name = labels.get("name").or(labels.get("cluster"));
+            Vec::from_iter(name.or(labels.get("job")).map(str::to_owned))
+        }
+    }
+}
+
+/// `wiki.example.org` for `wiki.example.org:8443/status`, and that name itself.
+fn with_server(name: &str) -> Vec<String> {
+    let server = without_port(name.split(['/', '?']).next().unwrap_or(name));
+    let mut names = vec![server.to_owned(), name.to_owned()];
+    names.dedup();
+    names
 }
 
 /// Whether an alert says that its host does not answer.

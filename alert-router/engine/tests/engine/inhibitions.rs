@@ -139,7 +139,10 @@ fn what_outlasts_its_cause_is_announced() {
     let message = world.wait(90).deliver_next(&discord());
     assert_eq!(
         (message.kind, world.line(&message)),
-        (Kind::Firing, "🟠 odin: Disk is broken, badly".to_owned())
+        (
+            Kind::Firing,
+            "🟠 odin: Disk is broken, badly (as of 1 h ago)".to_owned()
+        )
     );
     assert_eq!(world.decided(DecisionKind::NoLongerInhibited), 1);
 }

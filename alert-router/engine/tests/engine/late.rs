@@ -155,3 +155,36 @@ fn what_still_fires_is_never_given_up() {
         "🔴 30 h late (Discord 503): odin: pool tank DEGRADED, can lose 0 more disks"
     );
 }
+
+/// A world in which these warnings have waited for 39 minutes, without a webhook.
+fn held(pools: &[&str]) -> World {
+    let mut world = World::new(policy());
+    let until = world.now.after(Duration::from_secs(39 * MINUTE));
+    let host = "odin".to_owned();
+    world.apply(&gjallarhorn_engine::event::Event::Maintenance { host, until });
+    for pool in pools {
+        world.receive(hook(pool, &[warning(pool)]));
+    }
+    world.deliver_all(&discord());
+    world.now = until;
+    world
+}
+
+#[test]
+fn a_held_text_says_how_old_it_is_unless_it_was_renewed() {
+    let mut world = held(&["tank"]);
+    let notification = world.deliver_next(&discord());
+    let line = world.line(&notification);
+    assert!(line.ends_with("more disks (as of 39 min ago)"), "{line}");
+
+    world.receive(hook("tank", &[warning("tank")]));
+    assert!(world.line(&notification).ends_with("more disks"));
+}
+
+#[test]
+fn a_digest_says_how_old_its_texts_are() {
+    let mut world = held(&["tank", "usb"]);
+    let notification = world.deliver_next(&discord());
+    let text = world.discord(&notification).embed.unwrap().description;
+    assert!(text.contains("texts are up to 39 min old"), "{text}");
+}

@@ -283,3 +283,56 @@ fn a_critical_that_it_held_goes_before_warnings_if_the_target_is_behind() {
         [Kind::Edit, Kind::Escalated, Kind::Firing]
     );
 }
+
+/// Whether a maintenance of this name holds a critical alert with these labels.
+fn holds(name: &str, pairs: &[(&str, &str)]) -> bool {
+    let mut world = World::new(policy());
+    maintain(&mut world, name, 30);
+    let mut alert = Alert {
+        labels: labels(&[("alertname", "Broken"), ("severity", "critical")]),
+        ..critical("tank")
+    };
+    alert.labels.extend(labels(pairs));
+    world.receive(hook("g", &[alert]));
+    let is_held = world.deliver_all(&discord()).is_empty();
+
+    world.wait(31 * MINUTE).apply(&Event::Clock);
+    let is_sent = |kind: &Kind| matches!(kind, Kind::Firing | Kind::Digest(Digest::Held));
+    assert!(!is_held || world.deliver_all(&discord()).iter().any(is_sent));
+    is_held
+}
+
+#[test]
+fn it_holds_the_thing_with_which_a_message_begins_and_no_other() {
+    let website = &[("target", "wiki.example.org/status")][..];
+    let backup = &[("target", "photos"), ("instance", "odin:19134")][..];
+    let app = &[("namespace", "media"), ("app", "jellyfin")][..];
+    let claim = &[("namespace", "media"), ("persistentvolumeclaim", "films")][..];
+    let pod = &[("namespace", "media"), ("pod", "plex-7d9f8b6c5d-x2x4z")][..];
+    let pool = &[("cluster", "home"), ("instance", "odin"), ("pool", "tank")][..];
+    let probe = &[("instance", "https://wiki.example.org/")][..];
+    let lost_quorum = &[("alertname", "QuorumLost"), ("cluster", "home")][..];
+    for (name, labels, is_held) in [
+        ("Wiki.example.org", website, true),
+        ("wiki.example.org/status", website, true),
+        ("wiki.example.org", probe, true),
+        ("wiki", website, false),
+        ("example.org", website, false),
+        ("photos", backup, true),
+        ("odin", backup, true),
+        ("photos.example.org", backup, false),
+        ("nas", &[("target", "nas:445")], true),
+        ("rack", &[("ups", "rack")], true),
+        ("media/jellyfin", app, true),
+        ("media/films", claim, true),
+        ("media/plex", pod, true),
+        ("media", app, false),
+        ("minio", &[("job", "minio")], true),
+        ("grafana", &[("name", "grafana")], true),
+        ("home", &[("cluster", "home"), ("node", "pi-2")], true),
+        ("home", pool, false),
+        ("home", lost_quorum, false),
+    ] {
+        assert_eq!(holds(name, labels), is_held, "{name} {labels:?}");
+    }
+}

@@ -228,7 +228,7 @@ fn a_warning_that_joins_at_night_is_named_in_the_morning() {
     world.now = START;
     assert_eq!(
         rings(world.wait(UNTIL_MORNING)),
-        ["🟠 odin: pool usb DEGRADED, can lose 0 more disks"]
+        ["🟠 odin: pool usb DEGRADED, can lose 0 more disks (as of 4 h 40 min ago)"]
     );
 }
 
