@@ -47,7 +47,7 @@ fn keys_and_tokens_are_saved_outside_git_and_only_once() -> Result<()> {
         format!("{certificates}\n{of_chart}"),
         documented("docs/install.md", "tar -c")?,
         documented("docs/install.md", ">~/webhook")?,
-        documented("docs/muting.md", ">~/gjallarhorn-token")?,
+        documented("docs/holds.md", ">~/gjallarhorn-token")?,
         documented("docs/containers.md", "secrets")?,
         documented("docs/backup/runs.md", "ping-key")?,
         documented("rules/runbooks/CertExpiring.md", "-keyout")?,
