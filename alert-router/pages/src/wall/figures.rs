@@ -180,7 +180,10 @@ impl Figure {
                 fresh("backup_last_size_bytes")
             ),
             Figure::Every => of_backup("backup_expected_interval_seconds"),
-            Figure::Volumes => format!("count by (instance, state) ({})", data(".*")),
+            Figure::Volumes => format!(
+                "count by (instance, state) ({})",
+                latest("backup_data_state == 1", "backup_data_state")
+            ),
             Figure::Copied => format!(
                 "topk by (instance) (100, max by (instance, data, target) (time() - backup_data_copy_timestamp_seconds \
                  and on (job, instance, type, data) {}))",

@@ -83,7 +83,7 @@ fn every_query_can_be_read_in_the_editor() -> Result<()> {
     for query in generated()?.iter().flat_map(queries::panels) {
         let widest = query.raw.lines().map(str::len).max();
         assert!(
-            query.raw.len() <= 11_000 && widest <= Some(240),
+            query.raw.len() <= 12_000 && widest <= Some(240),
             "{}: {}",
             query.place,
             query.raw
