@@ -4,7 +4,8 @@
 //!   certain only while it gets alerts at all, which its alert Watchdog shows.
 //! - An alert that it has had for minutes, and that this router does not know, is processed like a
 //!   webhook.
-//! - The same is done if the words of its summary have changed, or it has another subject.
+//! - The same is done if the words of its summary have changed, or it has other subjects.
+//! - And for an alert that is held, so that its text is current: see [`HeldTexts`].
 //! - If it has silenced or inhibited all alerts of a group, its message says so.
 //!
 //! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only
@@ -18,6 +19,7 @@ use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppre
 use gjallarhorn_text::words::without_amounts;
 use tokio::time::Instant;
 
+use super::held::{HeldTexts, Release};
 use crate::api::alertmanager::{Alert, Answer, Group, USUAL_RECEIVER};
 
 /// An alert must be missing, or be back, for this long. Two comparisons then agree, and no webhook
@@ -44,10 +46,12 @@ pub(super) struct Sender {
     pub(super) ended: BTreeSet<String>,
     /// The fingerprints of alerts that Alertmanager has, and whose last end it has not sent.
     pub(super) returned: BTreeSet<String>,
-    /// The fingerprints of alerts that fire here, and have another disk or node there.
+    /// The fingerprints of alerts that fire here, and have other disks or nodes there.
     pub(super) with_new_subjects: Vec<String>,
     /// Its Watchdog alert does not arrive as a webhook every few minutes.
     pub(super) lacks_watchdog: bool,
+    /// When the next message about a group can ring.
+    pub(super) releases: BTreeMap<GroupId, Release>,
 }
 
 /// Differences, and since when they exist.
@@ -62,6 +66,7 @@ struct Lasting {
     gone_after_restart: HashMap<AlertKey, Instant>,
     back: HashMap<AlertKey, Instant>,
     unsent: HashMap<String, Instant>,
+    held: HeldTexts,
     /// The API has listed an alert of this sender.
     is_alertmanager: bool,
 }
@@ -115,11 +120,9 @@ impl Comparison {
                 .filter(|(owner, _)| *owner == index)
                 .map(|(_, group)| group.as_ref())
                 .collect();
-            let mut wanted = self
-                .senders
-                .entry(sender.name.clone())
-                .or_default()
-                .never_sent(now, &own, &known);
+            let lasting = self.senders.entry(sender.name.clone()).or_default();
+            let mut wanted = lasting.never_sent(now, &own, &known);
+            wanted.extend(lasting.held.wanted(now, held(sender, &listed)));
             wanted.extend(with_other_annotations(sender, &listed));
             // No webhook will bring these, so there is nothing to wait for.
             let is_sent = |one: &&String| {
@@ -317,6 +320,26 @@ fn with_other_annotations(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
         .filter(has_changed)
         .map(|alert| alert.key.fingerprint.clone())
         .collect()
+}
+
+/// The held alerts that Alertmanager sends, each as it is known here and there.
+fn held<'a>(
+    sender: &'a Sender,
+    listed: &'a Listed<'_>,
+) -> impl Iterator<Item = (&'a ReportedAlert, &'a Alert, Release)> {
+    let mut releases = BTreeMap::new();
+    for group in &sender.groups {
+        if let Some(release) = sender.releases.get(&group.id) {
+            releases.extend(group.alerts.iter().map(|key| (key, *release)));
+        }
+    }
+
+    let held = sender.alerts.iter().filter(|alert| alert.is_held);
+    held.filter_map(move |alert| {
+        let found = *listed.get(alert.key.fingerprint.as_str())?;
+        let release = releases.get(&alert.key).copied().unwrap_or_default();
+        found.is_sent().then_some((alert, found, release))
+    })
 }
 
 fn words(summary: Option<&str>) -> impl Iterator<Item = &str> {

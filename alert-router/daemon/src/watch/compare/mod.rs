@@ -5,7 +5,9 @@
 //! journal is gone. So its API is asked every minute, and [`Comparison`] finds the differences.
 
 mod comparison;
+mod held;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -17,6 +19,7 @@ use tracing::{info, warn};
 
 use comparison::Sender;
 pub(crate) use comparison::{Comparison, Differences};
+use held::Release;
 
 use crate::api::alertmanager::Answer;
 use crate::api::alertmanager::{Alert, Alertmanagers};
@@ -66,6 +69,13 @@ pub(crate) fn start(
 /// nothing.
 fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
     let listed: Vec<_> = answer.alerts().map(Alert::firing).collect();
+    let mut releases = BTreeMap::new();
+    for group in engine.firing_groups() {
+        if let Some(hold) = group.hold {
+            releases.insert(group.id, Release::of(hold.until, now));
+        }
+    }
+
     let others = engine
         .senders()
         .map(|(name, _)| name)
@@ -89,6 +99,7 @@ fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
         lacks_watchdog: engine
             .last_watchdog_at(name)
             .is_none_or(|at| now.since(at) >= WATCHDOG_LATE),
+        releases: releases.clone(),
     };
     std::iter::once(DEFAULT_SENDER)
         .chain(others)
@@ -137,7 +148,7 @@ async fn correct(endpoint: &WebhookEndpoint, sender: &str, differences: Differen
     if !unsent.is_empty() {
         info!(
             groups = unsent.len(),
-            "Alertmanager has alerts that it never sent"
+            "Alertmanager has alerts or texts that it has not sent"
         );
     }
     for webhook in unsent {
@@ -145,5 +156,7 @@ async fn correct(endpoint: &WebhookEndpoint, sender: &str, differences: Differen
     }
 }
 
+#[cfg(test)]
+mod held_tests;
 #[cfg(test)]
 mod tests;

@@ -66,6 +66,7 @@ impl Comparison {
             has_evidence: false,
             nodes: None,
             summary: None,
+            is_held: false,
         };
         let alerts = firing
             .iter()
@@ -179,6 +180,7 @@ fn sender(name: &str, receiver: &str, alerts: &[(&str, &str)]) -> Sender {
         has_evidence: false,
         nodes: None,
         summary: None,
+        is_held: false,
     };
     let (name, receivers) = (name.to_owned(), vec![receiver.to_owned()]);
     Sender {
