@@ -3,7 +3,7 @@
 //! Follow an alert: `endpoint` receives a webhook, and `event_loop` has `journal` write it and
 //! applies it to the engine. Only then does the sender get its 200. The engine, a crate of its own,
 //! decides what each target should be sent. A `worker` sends that through one of the `targets`, and
-//! the outcome comes back as an event. `ledger` reads what has happened.
+//! the outcome comes back as an event. `ledger` reads what has happened, and `explain` tells it.
 //!
 //! `serve` starts and reloads all this as `config` says. `watch` has the tasks that look at
 //! Alertmanager, Prometheus and the disk, and `api` their clients. `partner` talks to a second
@@ -19,6 +19,7 @@ pub mod config;
 pub mod control;
 pub mod endpoint;
 pub mod event_loop;
+pub mod explain;
 pub mod installation;
 pub mod journal;
 pub mod ledger;

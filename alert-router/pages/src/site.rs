@@ -16,6 +16,7 @@ use crate::facts::muted::Mutes;
 use crate::graph::Graphs;
 use crate::login::Login;
 use crate::mute::actions::Actions;
+use crate::mute::unsilence::Unsilence;
 use crate::mute::{close, maintenance, maintenance_command};
 use crate::wall::prometheus::Prometheus;
 use crate::{Controls, history, preview, runbooks, status, wall, weekly};
@@ -87,6 +88,7 @@ impl AllPages {
         let mut routes = vec![
             status::route(&status),
             status::overview::route(&status),
+            status::present::route(&status),
             wall::route(shared, secrets, &controls.prometheus, mutes),
             history::route(controls, &daemon.ledger),
             preview::route(shared, secrets),
@@ -117,6 +119,12 @@ impl AllPages {
             };
             routes.extend(actions.routes());
             routes.extend(maintenance::routes(controls));
+            let unsilence = Unsilence {
+                controls: controls.clone(),
+                mutes: mutes.clone(),
+                alertmanagers: daemon.alertmanagers.clone(),
+            };
+            routes.extend(unsilence.routes());
         }
         routes
     }

@@ -33,6 +33,9 @@ def fill(database: Path, alerts: int) -> None:
         connection.executemany(
             "INSERT INTO attempt VALUES(?,'phone',?,'edit',?,?,'delivered','',?)",
             ((n, n, n * 1000, n * 1000 + 300, str(n)) for n in rows))
+        connection.executemany(
+            "INSERT INTO episode VALUES(?1,?2,?1,1,?1,?1,?3,?3,?3,'over',NULL,'Warning',0,?4,?5,'[]','[]','{}',?3,?3,?3)",
+            ((n, f"{n % GROUPS:016x}", n * 1000, f"host{n % 50}: pool tank", f'["Alert{n % NAMES}"]') for n in rows))
 
 
 def bench(program: str, alerts: int) -> dict:
@@ -47,7 +50,8 @@ def bench(program: str, alerts: int) -> dict:
         running.wait(20)
         fill(state / "journal.db", alerts)
         result = {"alerts": alerts, "bytes": (state / "journal.db").stat().st_size}
-        queries = {"fingerprint": [f"{4321:016x}"], "name": ["Alert77"], "delivery": [f"d{alerts // 2}"], "unknown": ["nothing"], "troubles": []}
+        queries = {"words": ["host7", "tank"], "fingerprint": [f"{4321:016x}"], "name": ["Alert77"],
+                   "delivery": [f"d{alerts // 2}"], "unknown": ["nothing"], "troubles": []}
         commands = {name: ["explain", *words] for name, words in queries.items()} | {"history": ["history"]}
         for name, command in commands.items():
             times = []

@@ -20,7 +20,7 @@ Examples:
   gjallarhorn-router alerts                           all alerts with their thresholds, waiting times and severities
   sudo gjallarhorn-router alerts apply                use what you have changed in /etc/gjallarhorn/alerts.yaml
   gjallarhorn-router send-test                        one message of each severity, by the routes: did it ring?
-  gjallarhorn-router explain ZfsPoolDegraded          what was received, decided and sent, from the journal
+  sudo gjallarhorn-router explain odin tank           why it rang or did not, and what is pending
   gjallarhorn-router explain                          what went wrong lately
   gjallarhorn-router history                          which alerts fired in the last seven days, and which most often
   sudo gjallarhorn-router maintenance odin 30m        no messages about odin while you work on it
@@ -92,17 +92,19 @@ pub(crate) enum Command {
         #[arg(long, conflicts_with = "json")]
         schema: bool,
     },
-    /// Show what happened to an alert: when it was received, what was decided, and each attempt to
-    /// send it
+    /// Say why an alert rang or did not: when it fired, what held it, and what was sent
     ///
-    /// Reads the journal, whether or not the router is running. What happened in the last 10
-    /// seconds may not be in it yet.
+    /// Tells the story of each open alert that has all the words, or else of the last one. It also
+    /// lists what is pending in Prometheus, and what Alertmanager has not sent. Only the running
+    /// router knows what holds an alert now, so run it with sudo. The rest is read from the
+    /// journal, which may be 10 seconds behind. Exit code 1 if no alert has the words.
     Explain {
-        /// Alertname, fingerprint, an id from `status --json`, or the delivery id at the end of a
-        /// message [default: what went wrong lately]
-        what: Option<String>,
+        /// Words of a message, such as a host, a pool or a website; or an alertname, a fingerprint,
+        /// an id from `status --json`, or the delivery id at the end of a message [default: what
+        /// went wrong lately]
+        what: Vec<String>,
     },
-    /// List the alerts of the last days: how long each fired, and what was sent when
+    /// List the alerts of the last days: how long each fired, what held it, and what was sent when
     ///
     /// Ends with the ten alerts that fired most often. Reads the journal, like explain. The page
     /// /history shows the same.
@@ -111,12 +113,12 @@ pub(crate) enum Command {
         #[arg(long, default_value_t = 7, value_parser = clap::value_parser!(u16).range(1..))]
         days: u16,
     },
-    /// Hold the messages about a host while you work on it
+    /// Hold the messages about a host, website or backup while you work on it
     ///
     /// Alerts that end during the maintenance are not sent. The others follow in one message. Asks
     /// the router on this machine, with the token of its configuration, so run it with sudo.
     Maintenance {
-        /// The name of the host, as it appears in messages
+        /// The name with which its messages begin
         host: String,
         /// How long: 30m, 2h; 0s ends it now
         time: String,

@@ -52,7 +52,7 @@ const EXPORTER: [Row; 14] = [
     ("POST", "/-/reload", "", Status(403)),
 ];
 
-const ROUTER: [Row; 31] = [
+const ROUTER: [Row; 34] = [
     ("GET", "/", "", Status(200)),
     ("GET", "/wall", "", Status(200)),
     ("GET", "/history", "", Status(200)),
@@ -70,6 +70,8 @@ const ROUTER: [Row; 31] = [
     // These lead to the login.
     ("GET", "/maintenance", "/odin/120", Status(303)),
     ("GET", "/close", "/GROUP", Status(303)),
+    ("GET", "/unsilence", "/00", Status(303)),
+    ("POST", "/unsilence", "/00", Status(403)),
     ("POST", "/maintenance", "/odin/120", Status(403)),
     ("POST", "/close", "/GROUP", Status(403)),
     ("GET", "/act", "/ack/GROUP/99999999999/00", Status(403)),
@@ -82,6 +84,7 @@ const ROUTER: [Row; 31] = [
     ("POST", "/v1/login", "", Status(401)),
     ("GET", "/v1/status", "", Status(401)),
     ("GET", "/v1/configuration", "", Status(401)),
+    ("GET", "/v1/explain", "?what=odin", Status(401)),
     ("POST", "/-/reload", "", Status(401)),
     ("POST", "/v1/alertmanager", "", AnswerWithoutToken),
     ("GET", "/v1/senders", "", AnswerWithoutToken),

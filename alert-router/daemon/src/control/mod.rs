@@ -1,12 +1,13 @@
 //! What commands ask the running router: the paths, and the bodies that both sides know.
 //!
 //! `overview` is the answer to `status`. `house` is a part of it, which `answers` puts into words.
-//! `running` says which configuration is in force. The crate of the pages serves all routes but
-//! that last one.
+//! `present` is what `explain` asks, and `running` says which configuration is in force. The crate
+//! of the pages serves all routes but that last one.
 
 pub mod answers;
 pub mod house;
 pub mod overview;
+pub mod present;
 pub mod running;
 
 /// Where a command begins and ends the maintenance of a host.

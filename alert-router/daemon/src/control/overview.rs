@@ -1,10 +1,12 @@
 //! The body of `GET /v1/status`. The pages make it, and `status` and `check` read it.
 
+use gjallarhorn_engine::Held;
 use schemars::JsonSchema;
 use schemars::generate::SchemaSettings;
 use serde::{Deserialize, Serialize};
 
 use super::house::{House, Verdict};
+use crate::time::rfc3339;
 
 /// The path.
 pub const PATH: &str = "/v1/status";
@@ -101,4 +103,31 @@ pub struct Open {
     pub unknown: bool,
     /// Whether Alertmanager or a maintenance holds it back.
     pub muted: bool,
+    /// What holds its next message or its reminders; `null` if nothing does.
+    #[serde(default)]
+    pub hold: Option<Hold>,
+}
+
+/// Why the phone does not ring for an alert.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct Hold {
+    /// `explained`, `awaits_cause`, `returned`, `muted`, `maintenance`, `quiet_hours`, `batch` or
+    /// `delivery`. Later releases may add words.
+    pub why: String,
+    /// When it ends at the latest, as in RFC 3339; `null` if no time ends it.
+    pub until: Option<String>,
+    /// The reason and its end, for people.
+    pub text: String,
+}
+
+impl Hold {
+    /// As the engine says it.
+    pub fn of(held: &Held) -> Hold {
+        let why = serde_json::json!(held.why);
+        Hold {
+            why: why.as_str().unwrap_or_default().to_owned(),
+            until: held.until.map(|until| rfc3339(until.0)),
+            text: held.text.clone(),
+        }
+    }
 }

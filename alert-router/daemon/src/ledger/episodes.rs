@@ -7,12 +7,15 @@ use gjallarhorn_engine::{Severity, Standing};
 use rusqlite::{Connection, OptionalExtension as _, Params};
 
 use super::{LedgerError, open_with_episodes};
+use crate::explain::Words;
 pub use crate::journal::episode::Episode;
 use crate::journal::episode::from_word;
 use crate::time::{formatted, span};
 
 /// The most episodes that are looked at for one page of a search.
 const MAX_TRIED: usize = 1000;
+/// Of the episodes that have ended, how many are searched for words.
+const MAX_SEARCHED: i64 = 5000;
 /// The largest webhook that is read again.
 const MAX_WEBHOOK: i64 = 1 << 20;
 /// How many of the most frequent alerts are listed.
@@ -141,6 +144,35 @@ impl Episodes {
         Ok((found, None))
     }
 
+    /// The episodes that have all words: the open ones, then those that ended last. Without any,
+    /// the latest of the group that has `what` as its id, or as an alert's fingerprint or name.
+    pub(crate) fn named(&self, what: &str, words: &Words) -> Result<Vec<Episode>, LedgerError> {
+        let sql = "SELECT * FROM episode WHERE ended_ms IS NOT NULL ORDER BY ended_ms DESC LIMIT ?";
+        let mut found = self.going_on(usize::MAX)?;
+        found.extend(self.select(sql, [MAX_SEARCHED])?);
+        found.retain(|one| {
+            let names = [&one.alerts, &one.hosts, &one.subjects];
+            words.are_in(names.into_iter().flatten().chain([&one.text, &one.group]))
+        });
+        if !found.is_empty() {
+            return Ok(found);
+        }
+
+        let sql = "SELECT * FROM episode WHERE grp = COALESCE(
+                       (SELECT grp FROM alert WHERE fingerprint = ?1 ORDER BY seq DESC LIMIT 1),
+                       (SELECT grp FROM alert WHERE name = ?1 ORDER BY seq DESC LIMIT 1), ?1)
+                   ORDER BY seq DESC, id DESC LIMIT 1";
+        Ok(self.select(sql, [what])?)
+    }
+
+    /// Whether the last webhook with this alert said that it fires.
+    pub(crate) fn is_received(&self, fingerprint: &str) -> Result<bool, LedgerError> {
+        let sql = "SELECT firing FROM alert WHERE fingerprint = ? ORDER BY seq DESC LIMIT 1";
+        let mut statement = self.connection.prepare_cached(sql)?;
+        let firing = statement.query_row([fingerprint], |row| row.get(0));
+        Ok(firing.optional()?.unwrap_or(false))
+    }
+
     /// The episode of a group that event `seq` began; without `seq`, the latest with this number.
     pub fn one(
         &self,
@@ -264,6 +296,6 @@ impl Episode {
     }
 }
 
-pub(super) fn time(at_ms: i64) -> String {
+pub(crate) fn time(at_ms: i64) -> String {
     formatted(at_ms, "%a %d %b %H:%M")
 }

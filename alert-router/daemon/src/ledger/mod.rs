@@ -66,40 +66,42 @@ struct Line {
     words: String,
 }
 
-/// What happened to a fingerprint, an alert's name, a delivery or a group; `None` if the ledger
-/// knows no such thing.
+/// The alerts that a delivery has brought, and each decision and attempt that followed; `None` if
+/// no delivery has this id.
 ///
 /// # Errors
 /// [`LedgerError`].
-pub fn explain(directory: &Path, query: &str) -> Result<Option<String>, LedgerError> {
+pub fn delivery(directory: &Path, id: &str) -> Result<Option<String>, LedgerError> {
     let connection = open(directory)?;
-    for (title, condition) in [
-        (
-            "delivery",
-            "a.seq IN (SELECT seq FROM inbox WHERE delivery = ?1)",
-        ),
-        ("fingerprint", "a.fingerprint = ?1"),
-        ("alert", "a.name = ?1"),
-    ] {
-        let receipts = receipts(&connection, condition, query)?;
-        if let Some(oldest) = receipts.iter().map(|receipt| receipt.line.seq).min() {
-            let groups = receipts.iter().map(|receipt| receipt.group.clone());
-            let groups = groups.filter(|group| !group.is_empty()).collect();
-            let title = format!("{title} {query}");
-            return Ok(Some(story(&connection, &title, receipts, groups, oldest)?));
+    let condition = "a.seq IN (SELECT seq FROM inbox WHERE delivery = ?1)";
+    let receipts = receipts(&connection, condition, id)?;
+    if receipts.is_empty() {
+        return delivery_without_alerts(&connection, id);
+    }
+    Ok(Some(story(
+        &connection,
+        &format!("delivery {id}"),
+        receipts,
+    )?))
+}
+
+/// The same for the alerts with this fingerprint or name.
+///
+/// # Errors
+/// [`LedgerError`].
+pub fn received(directory: &Path, what: &str) -> Result<Option<String>, LedgerError> {
+    let connection = open(directory)?;
+    for condition in ["a.fingerprint = ?1", "a.name = ?1"] {
+        let receipts = receipts(&connection, condition, what)?;
+        if !receipts.is_empty() {
+            return Ok(Some(story(
+                &connection,
+                &format!("alert {what}"),
+                receipts,
+            )?));
         }
     }
-
-    // The router's own alerts have no receipts.
-    let sql = "SELECT 1 FROM decision WHERE grp = ? AND grp != ''";
-    if connection.prepare(sql)?.exists([query])? {
-        let condition = "a.grp = ?1 AND a.seq IN (SELECT seq FROM decision WHERE grp = ?1)";
-        let receipts = receipts(&connection, condition, query)?;
-        let oldest = receipts.last().map_or(0, |receipt| receipt.line.seq);
-        let (title, groups) = (format!("alert {query}"), [query.to_owned()].into());
-        return Ok(Some(story(&connection, &title, receipts, groups, oldest)?));
-    }
-    delivery_without_alerts(&connection, query)
+    Ok(None)
 }
 
 struct Receipt {
@@ -145,22 +147,34 @@ fn receipt(row: &Row<'_>) -> rusqlite::Result<Receipt> {
     })
 }
 
-fn story(
-    connection: &Connection,
-    title: &str,
-    receipts: Vec<Receipt>,
-    groups: BTreeSet<String>,
-    oldest: i64,
-) -> rusqlite::Result<String> {
+fn story(connection: &Connection, title: &str, receipts: Vec<Receipt>) -> rusqlite::Result<String> {
     let mut text = format!("{title}\n");
     if receipts.len() as i64 == RECEIPTS {
         let _ = writeln!(text, "the last {RECEIPTS} receipts, and what followed:");
     }
-    let mut lines: Vec<Line> = receipts.into_iter().map(|receipt| receipt.line).collect();
+
+    let oldest = receipts.last().map_or(0, |receipt| receipt.line.seq);
+    let (mut lines, mut groups, mut without_group) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    for Receipt { group, line } in receipts {
+        if group.is_empty() {
+            without_group.insert(line.seq);
+        } else {
+            groups.insert(group);
+        }
+        lines.push(line);
+    }
+    for seq in without_group {
+        lines.extend(decisions(connection, "", seq, seq)?.into_iter().rev());
+    }
     for group in &groups {
-        lines.extend(decisions(connection, group, oldest)?.into_iter().rev());
+        lines.extend(
+            decisions(connection, group, oldest, i64::MAX)?
+                .into_iter()
+                .rev(),
+        );
         lines.extend(attempts(connection, group, oldest)?);
     }
+
     lines.sort_by_key(|line| line.seq);
     for line in &lines {
         let _ = writeln!(text, "{}  {}", local(line.at_ms), line.words);
@@ -177,10 +191,16 @@ fn story(
 
 /// The attempts tell what is left out here. A journal of format 1 has `Told` for `Delivered`, and
 /// `CardLost` for `MessageDeleted`.
-fn decisions(connection: &Connection, group: &str, from: i64) -> rusqlite::Result<Vec<Line>> {
+fn decisions(
+    connection: &Connection,
+    group: &str,
+    from: i64,
+    last: i64,
+) -> rusqlite::Result<Vec<Line>> {
     let sql = format!(
         "SELECT seq, at_ms, what, target, reason FROM decision
-         WHERE grp = ?1 AND seq >= ?2 AND what NOT IN ('Started', 'Delivered', 'Told', 'Postponed', 'Repeats')
+         WHERE grp = ?1 AND seq BETWEEN ?2 AND ?3
+         AND what NOT IN ('Started', 'Delivered', 'Told', 'Postponed', 'Repeats')
          ORDER BY seq DESC, n DESC LIMIT {LINES}"
     );
     let line = |row: &Row<'_>| {
@@ -199,7 +219,7 @@ fn decisions(connection: &Connection, group: &str, from: i64) -> rusqlite::Resul
     };
     connection
         .prepare(&sql)?
-        .query_map((group, from), line)?
+        .query_map((group, from, last), line)?
         .collect()
 }
 
@@ -223,7 +243,7 @@ fn attempts(connection: &Connection, group: &str, from: i64) -> rusqlite::Result
 
 fn attempt(row: &Row<'_>) -> rusqlite::Result<Line> {
     let at_ms: i64 = row.get(1)?;
-    let (target, number, mut what): (String, i64, String) = (row.get(2)?, row.get(3)?, row.get(4)?);
+    let (target, mut what): (String, String) = (row.get(2)?, row.get(4)?);
     timeline::without_claim_of_health(&mut what);
     let end = match (
         row.get::<_, Option<i64>>(5)?,
@@ -249,7 +269,7 @@ fn attempt(row: &Row<'_>) -> rusqlite::Result<Line> {
     Ok(Line {
         seq: row.get(0)?,
         at_ms,
-        words: format!("  {target}: {what}, attempt {number}: {end}"),
+        words: format!("  {target}: {what}: {end}"),
     })
 }
 

@@ -11,6 +11,8 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use super::episodes::{Episode, Episodes, Filter};
+use crate::config::Config;
+use crate::explain::{Explanation, Question};
 use crate::journal::retention::Keep;
 use crate::journal::{Entry, Store, rows};
 use crate::time::rfc3339;
@@ -128,6 +130,16 @@ impl Story {
         messages.into_iter().map(|step| step.text).collect()
     }
 
+    /// What `explain` says without a running router.
+    fn explain(&self, what: &str) -> Explanation {
+        self.ledger();
+        let question = Question::read(self.directory.path(), what).expect("reads");
+        let config = Config::default();
+        let answer = question.answer(&config, Err("no router".into()), Timestamp(self.now));
+        let runtime = tokio::runtime::Builder::new_current_thread().build();
+        runtime.expect("a runtime").block_on(answer).expect("reads")
+    }
+
     /// Each with its host, and its minutes.
     fn troubles(&self) -> Vec<(String, i64, i64)> {
         let minute = |at_ms: i64| ((at_ms - at(0)) / MINUTE).min(999 * DAY);
@@ -226,15 +238,21 @@ fn an_outage_of_discord_is_one_line_before_the_delivery_and_the_end() {
     );
     assert_eq!(
         messages[1..],
-        ["phone: new message", "phone: new message: it is over"]
+        [
+            "rang on phone: new message",
+            "sent to phone: new message: it is over"
+        ]
     );
     let rang_ms = story.episodes()[0].first_rang_ms.expect("has rung");
     assert!((at(20)..at(22)).contains(&rang_ms));
 
-    let told = super::explain(story.directory.path(), "PoolLost").expect("reads");
-    let told = told.expect("is known");
-    assert_eq!(told.matches("Discord 503").count(), 1, "{told}");
-    assert!(told.contains("it has ended, attempt"), "{told}");
+    let told = story.explain("PoolLost").text;
+    let failed = told.lines().filter(|line| line.contains(" times until "));
+    assert_eq!(failed.count(), 1, "{told}");
+    assert!(
+        told.contains("It rang 2") && !told.contains("attempt"),
+        "{told}"
+    );
 }
 
 #[test]
@@ -251,7 +269,10 @@ fn of_many_reminders_the_newest_and_the_end_stay() {
     assert_eq!(messages[0], "11 earlier messages");
     assert_eq!(
         messages[29..],
-        ["phone: reminder", "phone: new message: it is over"]
+        [
+            "rang on phone: reminder",
+            "sent to phone: new message: it is over"
+        ]
     );
     assert!(story.episodes()[0].has_rung_since(at(39 * DAY)));
 }
@@ -349,7 +370,10 @@ fn an_alert_that_a_person_has_closed_is_not_called_over() {
     story.deliver_until(30);
 
     assert_eq!(story.episodes()[0].standing, Standing::Removed);
-    assert_eq!(story.messages()[1..], ["phone: new message: it has ended"]);
+    assert_eq!(
+        story.messages()[1..],
+        ["sent to phone: new message: it has ended"]
+    );
 }
 
 #[test]
@@ -448,11 +472,67 @@ fn the_id_of_a_group_is_explained_also_if_no_webhook_brought_it() {
     let episodes = story.episodes();
     assert_eq!(episodes.len(), 2);
 
-    let explain = |id: &str| super::explain(story.directory.path(), id).expect("reads");
     for episode in episodes {
-        let told = explain(&episode.group).expect("is known");
-        assert!(told.contains("opened, because"), "{told}");
-        assert_eq!(told.contains("PoolLost"), !episode.is_maintenance, "{told}");
+        let told = story.explain(&episode.group).text;
+        assert!(told.starts_with(&episode.text), "{told}");
+        assert_eq!(told.contains("fired"), !episode.is_maintenance, "{told}");
     }
-    assert_eq!(explain(""), None);
+    assert!(!story.explain("").is_found);
+}
+
+#[test]
+fn words_name_the_open_episodes_or_else_the_last_one() {
+    let mut story = Story::new();
+    for start in [0, 3000] {
+        story.hear(start, &fires(start, start));
+        story.deliver_until(start + 1);
+        story.hear(start + 10, &ends(start, start + 10));
+        story.deliver_until(start + 20);
+    }
+    for number in 1..=7 {
+        let mut alert = alert(&format!("pi-{number}"), 4000, "fault", 4000);
+        alert["fingerprint"] = json!(format!("f00d{number}"));
+        story.hear(4000, &alert);
+    }
+
+    for (what, stories, part) in [
+        ("odin", 1, "Earlier alerts: 1."),
+        ("ODIN tank", 1, "  ended\n"),
+        ("pi-1", 1, "pi-1: pool tank is lost, still firing"),
+        ("f00d3", 1, "pi-3: pool tank is lost, still firing"),
+        ("tank", 5, "Further open alerts: 2."),
+        ("PoolLost", 5, "Earlier alerts: 2."),
+        ("odin usb", 0, "knows no alert with these words: odin usb"),
+    ] {
+        let Explanation { text, is_found } = story.explain(what);
+        assert_eq!(text.matches("  fired\n").count(), stories, "{text}");
+        assert!(text.contains(part) && is_found == (stories > 0), "{text}");
+    }
+}
+
+#[test]
+fn an_alert_that_ends_in_a_maintenance_says_why_it_never_rang() {
+    let mut story = Story::new();
+    story.tick(0);
+    story.apply(&Event::Maintenance {
+        host: "odin".into(),
+        until: Timestamp(at(60)),
+    });
+    story.hear(5, &fires(5, 5));
+    let hold = story
+        .engine
+        .firing_groups()
+        .remove(0)
+        .hold
+        .expect("is held");
+    story.deliver_until(9);
+    story.hear(10, &ends(5, 10));
+    story.deliver_until(90);
+
+    let told = story.explain("odin tank").text;
+    let why = format!("never rang: {}", hold.text);
+    assert!(told.contains(&format!("  held: {}\n", hold.text)), "{told}");
+    assert!(told.contains(&format!("It {why}.")), "{told}");
+    let listed = story.ledger().text(&story.episodes()[1]).expect("reads");
+    assert!(listed.contains(&why), "{listed}");
 }

@@ -69,21 +69,24 @@ fn story() -> Vec<Entry> {
 }
 
 #[test]
-fn a_story_is_found_by_fingerprint_name_and_delivery() {
+fn receipts_are_found_by_fingerprint_name_and_delivery() {
     let directory = ledger(&story());
-    for query in ["f00d", "ZfsPoolDegraded", "d1"] {
-        let text = explain(directory.path(), query)
-            .expect("reads")
-            .expect("is known");
+    let path = directory.path();
+    for found in [
+        received(path, "f00d"),
+        received(path, "ZfsPoolDegraded"),
+        delivery(path, "d1"),
+    ] {
+        let text = found.expect("reads").expect("is known");
         for words in [
             "received ZfsPoolDegraded (f00d) from am, firing",
             "opened, because an alert fires",
-            "phone: new message, attempt 1: retry after 2 s (Discord 503)",
+            "phone: new message: retry after 2 s (Discord 503)",
         ] {
             assert!(text.contains(words), "{words} in\n{text}");
         }
     }
-    assert_eq!(explain(directory.path(), "nothing").expect("reads"), None);
+    assert_eq!(delivery(path, "nothing").expect("reads"), None);
 }
 
 #[test]
@@ -134,7 +137,7 @@ fn json_has_the_released_keys_and_types() {
 fn without_a_journal_it_says_so() {
     let directory = TempDir::new().expect("a directory");
     assert!(
-        explain(directory.path(), "x")
+        delivery(directory.path(), "x")
             .expect_err("absent")
             .to_string()
             .starts_with("there is no journal at ")

@@ -1,21 +1,31 @@
 //! What happened during an episode, and what was sent about it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use gjallarhorn_engine::{Kind, Standing};
+use gjallarhorn_engine::{Kind, Severity, Standing};
 use rusqlite::{Connection, Row};
 
 use super::LedgerError;
 use super::episodes::{Episode, Episodes, time};
 use crate::journal::rows::words_for;
 use crate::names::PREVIEW;
-use crate::time::formatted;
+use crate::time::{formatted, span};
 
 /// The newest attempts that are read for one episode: weeks of retries.
 const MAX_ATTEMPTS: usize = 5000;
 /// The most lines of each kind in a timeline. The newest stay.
 const MAX_LINES: usize = 30;
+/// The first decisions of an episode, which are searched for its alerts and for why it waited.
+const MAX_FIRST: usize = 1000;
+/// A shorter wait for the first ring is not worth a word.
+const WAIT_MS: i64 = 60_000;
+
+/// Stands before the reason for which a message waits.
+const HELD: &str = "held: ";
+
+/// What becomes of a message without another target.
+const ONLY_SHOWN: &str = "shown only on the page /preview";
 
 /// A line of a timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +34,37 @@ pub struct Step {
     pub at_ms: i64,
     /// What happened, for people.
     pub text: String,
+}
+
+impl Step {
+    pub(crate) fn new(at_ms: i64, text: impl Into<String>) -> Step {
+        Step {
+            at_ms,
+            text: text.into(),
+        }
+    }
+
+    /// The oldest first. What another step of the same moment says as well is left out.
+    pub(crate) fn in_order(mut steps: Vec<Step>) -> Vec<Step> {
+        steps.sort_by_key(|step| step.at_ms);
+
+        let mut kept: Vec<Step> = Vec::new();
+        for step in steps {
+            let same_moment = kept.iter_mut().rev();
+            let mut same_moment = same_moment.take_while(|known| known.at_ms == step.at_ms);
+            match same_moment.find(|known| known.is_part_of(&step) || step.is_part_of(known)) {
+                Some(known) if known.is_part_of(&step) => *known = step,
+                Some(_) => {}
+                None => kept.push(step),
+            }
+        }
+        kept
+    }
+
+    fn is_part_of(&self, other: &Step) -> bool {
+        let text = other.text.strip_prefix(HELD).unwrap_or(&other.text);
+        self.text == other.text || (text != other.text && text.starts_with(&self.text))
+    }
 }
 
 /// An attempt to send a message, or several in a row that failed.
@@ -70,6 +111,14 @@ impl Attempt {
 
     fn has_failed(&self) -> bool {
         matches!(self.outcome, Some(Err(_)))
+    }
+
+    /// Whether it has made a sound. The ledger knows when the last message of the episode did.
+    fn has_rung(&self, episode: &Episode) -> bool {
+        let ends = [Kind::Resolved, Kind::ResolvedLate, Kind::Data].map(words_for);
+        self.outcome == Some(Ok(()))
+            && episode.has_rung_since(self.at_ms)
+            && !ends.contains(&self.what.as_str())
     }
 
     /// The target, the kind of the message, and the error if it failed.
@@ -162,47 +211,156 @@ impl Episodes {
             at_ms: first.at_ms,
             text: format!("{} earlier messages", earlier.len()),
         });
-        let listed = newest.iter().map(|attempt| Step {
-            at_ms: attempt.at_ms,
-            text: attempt.text(),
-        });
-        Ok(counted.into_iter().chain(listed).collect())
+        let mut steps = Vec::from_iter(counted);
+        for attempt in newest {
+            let verb = match attempt.outcome {
+                _ if attempt.has_rung(episode) => "rang on ",
+                Some(Ok(())) => "sent to ",
+                _ => "",
+            };
+            steps.push(Step::new(attempt.at_ms, verb.to_owned() + &attempt.text()));
+        }
+
+        if attempts.is_empty() {
+            let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
+            let all = self::attempts(&self.connection, &episode.group, episode.seq, until)?;
+            let shown = all.iter().find(|attempt| attempt.target == PREVIEW);
+            steps.extend(shown.map(|attempt| Step::new(attempt.at_ms, ONLY_SHOWN)));
+        }
+
+        // The partner has sent it, or the attempt is older than the ledger.
+        if let Some(at_ms) = episode.first_rang_ms
+            && episode.has_rung_since(at_ms)
+            && !attempts
+                .iter()
+                .any(|one| one.at_ms <= at_ms && one.outcome == Some(Ok(())))
+        {
+            steps.insert(0, Step::new(at_ms, "rang"));
+        }
+        Ok(steps)
     }
 
-    /// What people did about an episode, and when its data stayed away, the oldest first.
+    /// What held an episode, what people did about it, and when its data stayed away, the oldest
+    /// first.
     pub fn steps(&self, episode: &Episode) -> Result<Vec<Step>, LedgerError> {
         let sql = format!(
             "SELECT at_ms, CASE what WHEN 'Unknown' THEN 'no data, so it is unknown'
-                                     WHEN 'KnownAgain' THEN 'data is back' ELSE reason END
+                                     WHEN 'KnownAgain' THEN 'data is back'
+                                     WHEN 'DeadLetter' THEN 'gave up on ' || target || ': ' || reason
+                                     WHEN 'Unrouted' THEN 'not sent: ' || reason
+                                     WHEN 'Held' THEN ?4 || reason
+                                     WHEN 'Inhibited' THEN ?4 || reason ELSE reason END
              FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
-             AND what IN ('Acknowledged', 'Suppressed', 'Unknown', 'KnownAgain')
+             AND what IN ('Acknowledged', 'Suppressed', 'Unknown', 'KnownAgain', 'DeadLetter',
+                          'Unrouted', 'Held', 'Inhibited', 'NoLongerInhibited')
              ORDER BY seq DESC, n DESC LIMIT {MAX_LINES}"
         );
         let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
         let mut statement = self.connection.prepare_cached(&sql)?;
-        let steps = statement.query_map((&episode.group, episode.seq, until), |row| {
-            Ok(Step {
-                at_ms: row.get(0)?,
-                text: row.get(1)?,
-            })
-        })?;
+        let steps = statement.query_map((&episode.group, episode.seq, until, HELD), step)?;
 
         let mut steps: Vec<Step> = steps.collect::<Result<_, _>>()?;
         steps.reverse();
+        steps.dedup_by(|next, step| next.text == step.text);
         Ok(steps)
+    }
+
+    /// The alerts that have joined an episode, and those that ended before it.
+    pub(crate) fn changes(&self, episode: &Episode) -> Result<Vec<Step>, LedgerError> {
+        let sql = format!(
+            "SELECT seq, at_ms, fingerprint, name, firing FROM alert WHERE seq IN (
+                 SELECT seq FROM (SELECT seq, what FROM decision WHERE grp = ?1 AND seq >= ?2
+                                  AND seq < ?3 ORDER BY seq LIMIT {MAX_FIRST})
+                 WHERE seq = ?2 OR what IN ('Fired', 'Refired', 'Resolved'))
+             ORDER BY seq, n LIMIT {MAX_FIRST}"
+        );
+        let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
+        let mut statement = self.connection.prepare(&sql)?;
+        let mut rows = statement.query((&episode.group, episode.seq, until))?;
+
+        let (mut steps, mut firing) = (Vec::new(), BTreeSet::<String>::new());
+        while let Some(row) = rows.next()? {
+            let (seq, at_ms, name): (i64, i64, String) = (row.get(0)?, row.get(1)?, row.get(3)?);
+            if row.get(4)? {
+                if firing.insert(row.get(2)?) && seq != episode.seq {
+                    steps.push(Step::new(at_ms, format!("{name} fired too")));
+                }
+            } else if firing.remove(&row.get::<_, String>(2)?) && !firing.is_empty() {
+                steps.push(Step::new(at_ms, format!("{name} ended")));
+            }
+        }
+        steps.dedup();
+        steps.truncate(MAX_LINES);
+        Ok(steps)
+    }
+
+    /// Why a person heard of an episode late or not at all, such as `never rang: quiet hours until
+    /// 07:00`. It names the hold that lasted longest. `None` if nothing held it for long.
+    pub fn silence(&self, episode: &Episode) -> Result<Option<String>, LedgerError> {
+        let waited_ms = episode
+            .first_rang_ms
+            .map(|at| at.saturating_sub(episode.heard_ms));
+        if episode.is_maintenance
+            || episode.severity == Some(Severity::Info)
+            || waited_ms.is_some_and(|waited_ms| waited_ms < WAIT_MS)
+        {
+            return Ok(None);
+        }
+
+        let sql = format!(
+            "SELECT at_ms, CASE WHEN what IN ('Held', 'Inhibited', 'Unrouted') THEN reason
+                                WHEN what = 'Delivered' THEN '{ONLY_SHOWN}'
+                                ELSE target || ' did not take the message' END
+             FROM (SELECT * FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
+                   ORDER BY seq, n LIMIT {MAX_FIRST})
+             WHERE at_ms < ?4 AND (what = 'Delivered' AND target = '{PREVIEW}' OR what IN
+                   ('Held', 'Inhibited', 'Unrouted', 'Postponed', 'Repeats', 'DeadLetter'))"
+        );
+        let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
+        let rang_ms = episode.first_rang_ms.unwrap_or(i64::MAX);
+        let mut statement = self.connection.prepare_cached(&sql)?;
+        let holds = statement.query_map((&episode.group, episode.seq, until, rang_ms), step)?;
+        let mut holds: Vec<Step> = holds.collect::<Result<_, _>>()?;
+        // That page shows a message even while it is held for the others.
+        if holds.iter().any(|hold| hold.text != ONLY_SHOWN) || episode.first_rang_ms.is_some() {
+            holds.retain(|hold| hold.text != ONLY_SHOWN);
+        }
+        holds.dedup_by(|next, hold| next.text == hold.text);
+
+        let end_ms = episode.first_rang_ms.or(episode.ended_ms);
+        let ends = holds.iter().skip(1).map(|next| next.at_ms);
+        let lasting = holds.iter().zip(ends.chain([end_ms.unwrap_or(i64::MAX)]));
+        let longest = lasting.max_by_key(|(hold, end_ms)| end_ms.saturating_sub(hold.at_ms));
+
+        let what = match (waited_ms, episode.ended_ms) {
+            (Some(waited_ms), _) => format!("rang {} late", span(waited_ms)),
+            (None, Some(_)) => "never rang".to_owned(),
+            (None, None) => "has not rung".to_owned(),
+        };
+        Ok(longest.map(|(hold, _)| format!("{what}: {}", hold.text)))
     }
 
     /// An episode with its timeline, for a terminal.
     pub fn text(&self, episode: &Episode) -> Result<String, LedgerError> {
         let mut timeline = self.steps(episode)?;
         timeline.extend(self.messages(episode)?);
-        timeline.sort_by_key(|step| step.at_ms);
 
         let start = time(episode.started_ms);
-        let mut text = format!("{start}  {}, {}\n", episode.text, episode.duration());
-        for step in timeline {
+        let mut text = format!("{start}  {}, {}", episode.text, episode.duration());
+        if let Some(silence) = self.silence(episode)? {
+            let _ = write!(text, " ({silence})");
+        }
+        text.push('\n');
+        for step in Step::in_order(timeline) {
             let _ = writeln!(text, "{}    {}", time(step.at_ms), step.text);
         }
         Ok(text)
     }
+}
+
+fn step(row: &Row<'_>) -> rusqlite::Result<Step> {
+    Ok(Step {
+        at_ms: row.get(0)?,
+        text: row.get(1)?,
+    })
 }

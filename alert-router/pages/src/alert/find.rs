@@ -3,10 +3,11 @@
 
 use std::path::Path;
 
+use gjallarhorn_daemon::control::present::Live;
+use gjallarhorn_daemon::explain::Record;
 use gjallarhorn_daemon::ledger::LedgerError;
 use gjallarhorn_daemon::ledger::episodes::{Episode, Episodes};
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
-use gjallarhorn_daemon::ledger::timeline::Step;
 use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
@@ -50,34 +51,14 @@ pub(super) async fn latest(group: &str, shared: &Shared, ledger: &LedgerReader) 
     Some(ledger.if_quick(read).await??.number)
 }
 
-/// What the ledger has about an episode.
-#[derive(Debug)]
-pub(super) struct Recorded {
-    pub(super) episode: Episode,
-    /// What people did about it, and when its data stayed away.
-    pub(super) steps: Vec<Step>,
-    /// What was sent about it.
-    pub(super) messages: Vec<Step>,
-    /// Whether its group has had no other since.
-    is_latest: bool,
-    /// Those that brought its alerts.
-    webhooks: Vec<Vec<u8>>,
-}
-
-impl Recorded {
-    fn read(directory: &Path, address: &Address) -> Result<Option<Recorded>, LedgerError> {
-        let ledger = Episodes::open(directory)?;
-        let Some(episode) = ledger.one(&address.group.0, address.episode, address.seq)? else {
-            return Ok(None);
-        };
-        Ok(Some(Recorded {
-            steps: ledger.steps(&episode)?,
-            messages: ledger.messages(&episode)?,
-            is_latest: ledger.next_seq(&episode)?.is_none(),
-            webhooks: ledger.webhooks(&episode)?,
-            episode,
-        }))
-    }
+/// What the ledger has about an episode, and whether its group has had no other since.
+fn recorded(directory: &Path, address: &Address) -> Result<Option<(Record, bool)>, LedgerError> {
+    let ledger = Episodes::open(directory)?;
+    let Some(episode) = ledger.one(&address.group.0, address.episode, address.seq)? else {
+        return Ok(None);
+    };
+    let is_latest = ledger.next_seq(&episode)?.is_none();
+    Ok(Some((Record::read(&ledger, episode)?, is_latest)))
 }
 
 /// What is known of an episode.
@@ -86,7 +67,7 @@ pub(super) struct Found {
     /// As the engine has it now.
     pub(super) live: Option<GroupDetails>,
     /// As the ledger has it.
-    pub(super) recorded: Option<Recorded>,
+    pub(super) recorded: Option<Record>,
     /// Its alerts: those of `live`, or of the webhooks that brought them.
     pub(super) alerts: Vec<AlertDetails>,
     /// Its group, while it fires.
@@ -105,9 +86,9 @@ impl Found {
         ledger: &LedgerReader,
     ) -> Option<Found> {
         let wanted = address.clone();
-        let read = move |directory: &Path| Recorded::read(directory, &wanted);
-        let recorded = ledger.if_quick(read).await.flatten();
-        let is_latest = address.seq.is_none() || recorded.as_ref().is_some_and(|one| one.is_latest);
+        let read = move |directory: &Path| recorded(directory, &wanted);
+        let (recorded, is_latest) = ledger.if_quick(read).await.flatten().unzip();
+        let is_latest = address.seq.is_none() || is_latest == Some(true);
 
         let (mut live, groups) = {
             let engine = shared.engine();
@@ -163,6 +144,12 @@ impl Found {
         let episode = &self.recorded.as_ref()?.episode;
         let is_closed = self.live.iter().all(|live| live.ended_at.is_some());
         Some(episode).filter(|episode| is_closed && episode.ended_ms.is_some())
+    }
+
+    /// What the engine adds to its story, until the ledger has its end.
+    pub(super) fn present(&self, group: &GroupId) -> Option<Live> {
+        let live = self.live.as_ref().filter(|_| self.ended().is_none())?;
+        Some(Live::of(group, live, self.firing.as_ref()))
     }
 
     /// When it ended.

@@ -32,14 +32,15 @@ use gjallarhorn_daemon::access::LOGIN_PATH;
 use gjallarhorn_daemon::access::key::ACTIONS_PATH;
 use gjallarhorn_daemon::access::{field, redirect};
 use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
+use gjallarhorn_daemon::explain::{Story, pending_ms};
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::secrets::Secrets;
 use view::{Page, Rights};
 
 /// The end of the path of a graph.
 const GRAPH: &str = "/graph.png";
-/// How long the page waits for Alertmanager's list of silences.
-const SILENCES_DEADLINE: Duration = Duration::from_secs(2);
+/// How long the page waits for Alertmanager's list of silences, and for Prometheus.
+const DEADLINE: Duration = Duration::from_secs(2);
 /// What is shown in place of a graph.
 const NO_GRAPH: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" width="600" height="60" viewBox="0 0 600 60"><path d="M0 0h600v60H0z" fill="#fff"/>
 <text x="12" y="37" font-family="sans-serif" font-size="20" fill="#5a5f69">No graph: Prometheus has no data or does not answer.</text></svg>"##;
@@ -204,16 +205,23 @@ impl AlertPages {
             alert.filter(|alert| self.graphs.is_some() && charts::find(&alert.subject).is_some());
         let graph = graph
             .map(|alert| format!("{}{path}{GRAPH}?{query}alert={}", shared.prefix(), alert.id));
-        let (can_silence, own_silence) = (
-            self.alertmanagers.is_some() && !found.is_own(),
-            self.own_silence(found).await,
-        );
+        let can_silence = self.alertmanagers.is_some() && !found.is_own();
+        let (own_silences, pending_ms) =
+            tokio::join!(self.own_silences(found), self.pending_ms(found));
+
+        let live = found.present(&address.group);
+        let story = Story {
+            record: found.recorded.as_ref(),
+            live: live.as_ref(),
+            pending_ms,
+        };
         let page = Page {
             found,
+            story,
             alert,
             rights,
             can_silence,
-            own_silence,
+            own_silences: own_silences.unwrap_or_default(),
             failure,
             graph,
             query,
@@ -225,16 +233,19 @@ impl AlertPages {
         crate::with_policy(status, html, POLICY)
     }
 
-    /// The end of our silences. The engine does not know them after the episode has ended, or
-    /// another alert has joined.
-    async fn own_silence(&self, found: &Found) -> Option<Timestamp> {
+    /// For each alert, the end of our silence. The engine does not know them after the episode has
+    /// ended, or another alert has joined.
+    async fn own_silences(&self, found: &Found) -> Option<Vec<Option<Timestamp>>> {
         let (alertmanagers, labels) = (self.alertmanagers.as_ref()?, found.labels());
-        tokio::time::timeout(SILENCES_DEADLINE, alertmanagers.own_silences(&labels))
-            .await
-            .ok()?
-            .ok()?
-            .into_values()
-            .max()
+        let asked = tokio::time::timeout(DEADLINE, alertmanagers.silenced_until(&labels));
+        asked.await.ok()?.ok()
+    }
+
+    /// For how long the fault was seen before its alert fired.
+    async fn pending_ms(&self, found: &Found) -> Option<i64> {
+        let prometheus = self.controls.prometheus.as_ref().as_ref()?;
+        let asked = pending_ms(prometheus.api(), found.recorded.as_ref()?);
+        tokio::time::timeout(DEADLINE, asked).await.ok()?
     }
 
     async fn graph(&self, found: &Found, head: &Head) -> Answer {

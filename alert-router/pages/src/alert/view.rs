@@ -1,12 +1,13 @@
 //! The HTML of the page of an alert.
 
 use askama::Template;
+use gjallarhorn_daemon::explain::Story;
 use gjallarhorn_daemon::ledger::episodes::Episode;
 use gjallarhorn_daemon::time::{ago, day_and_time, formatted};
 use gjallarhorn_engine::{AlertDetails, Severity, Standing, Suppression, Timestamp};
 
 use super::buttons::SILENCES;
-use super::find::{Found, Recorded};
+use super::find::Found;
 use crate::facts::problems::{page_path, without_mark};
 use crate::mute::close;
 use crate::runbooks::{self, Filled, Values};
@@ -26,13 +27,14 @@ pub(super) enum Rights {
 #[template(path = "alert/page.html")]
 pub(super) struct Page<'a> {
     pub(super) found: &'a Found,
+    pub(super) story: Story<'a>,
     /// The alert whose texts, graph and runbook are shown.
     pub(super) alert: Option<&'a AlertDetails>,
     pub(super) rights: Rights,
     /// Whether the router has an Alertmanager to make silences in.
     pub(super) can_silence: bool,
-    /// The end of our silences of its alerts.
-    pub(super) own_silence: Option<Timestamp>,
+    /// For each of its alerts, the end of our silence.
+    pub(super) own_silences: Vec<Option<Timestamp>>,
     /// Why a button has failed.
     pub(super) failure: Option<String>,
     /// The URL of the graph.
@@ -102,106 +104,62 @@ impl Page<'_> {
         (class, format!("{severity} of {since}, {end}"))
     }
 
-    /// Until when it is silenced, by us or by anybody.
+    /// Until when all its alerts that fire are silenced, by us or by anybody. If none fires, all
+    /// count.
     fn silenced_until(&self) -> Option<Timestamp> {
-        let known = match self
-            .found
-            .firing
-            .as_ref()
-            .and_then(|group| group.suppression)
-        {
-            Some(Suppression::Silenced(until)) => Some(until),
+        let fires = self.found.firing.is_some();
+        let alerts = self.found.alerts.iter().zip(&self.own_silences);
+        let counted = alerts.filter(|(alert, _)| alert.is_firing || !fires);
+        let own = counted.map(|(_, until)| *until).min().flatten();
+
+        // The engine learns only at its next comparison that an alert which has joined is not.
+        let is_foreign = fires && self.silenced_alerts().is_none();
+        let known = match self.found.live.as_ref().and_then(|live| live.suppression) {
+            Some(Suppression::Silenced(until)) if is_foreign => Some(until),
             _ => None,
         };
-        let muted = self.found.live.as_ref().and_then(|live| live.muted_until);
-        let until = self.own_silence.or(known).max(muted);
+        own.or(known).filter(|until| *until > self.now)
+    }
+
+    /// How many of its alerts we have silenced, and until when at most.
+    fn silenced_alerts(&self) -> Option<(usize, Timestamp)> {
+        let ends = || self.own_silences.iter().flatten();
+        Some((ends().count(), *ends().max()?))
+    }
+
+    /// Until when a 🔕 mutes some of its alerts.
+    fn muted_until(&self) -> Option<Timestamp> {
+        let until = self.found.live.as_ref()?.muted_until;
         until.filter(|until| *until > self.now)
     }
 
-    /// Whether a 🔕 mutes some of its alerts.
-    fn is_muted(&self) -> bool {
-        let live = self.found.live.as_ref();
-        live.is_some_and(|live| live.muted_until > Some(self.now))
-    }
-
-    /// What holds its messages back, besides a silence.
+    /// What it means that it is unknown, and what holds or held its messages.
     fn notes(&self) -> Vec<String> {
-        let Some(group) = &self.found.firing else {
-            return Vec::new();
-        };
-        let maintenance = group.maintenance_until.filter(|until| *until > self.now);
-        let maintenance = maintenance.map(|until| {
-            format!(
-                "Its host is under maintenance until {}.",
-                day_and_time(&until, &self.now)
-            )
-        });
-        let inhibited = (group.suppression == Some(Suppression::Inhibited))
-            .then(|| "Alertmanager inhibits it.".to_owned());
-        let unknown = self
+        let unknown = self.found.live.as_ref().and_then(|live| live.unknown);
+        let mut notes = Vec::from_iter(unknown.map(str::to_owned));
+
+        // That nothing holds it is not worth a note.
+        if self
             .found
-            .live
+            .firing
             .as_ref()
-            .and_then(|live| live.unknown)
-            .map(str::to_owned);
-        unknown
-            .into_iter()
-            .chain(maintenance)
-            .chain(inhibited)
-            .collect()
-    }
-
-    /// What happened, by the engine's own timeline while it has one.
-    fn events(&self) -> Vec<(i64, String)> {
-        let mut entries: Vec<(i64, String)> = Vec::new();
-        if let Some(live) = &self.found.live
-            && self.found.ended().is_none()
+            .is_none_or(|group| group.hold.is_some())
         {
-            // Earlier entries belong to an episode that shares its message with this one.
-            let own = live.timeline.iter().filter(|(at, _)| *at >= live.since);
-            entries.extend(own.map(|(at, text)| (at.0, text.clone())));
-
-            let minute = |at_ms: i64| at_ms.div_euclid(60_000);
-            if entries.first().map(|(at_ms, _)| minute(*at_ms)) != Some(minute(live.since.0)) {
-                entries.insert(0, (live.since.0, "began".to_owned()));
-            }
-            return entries;
+            notes.extend(self.story.conclusion());
         }
-
-        if let Some(Recorded { episode, steps, .. }) = &self.found.recorded {
-            entries.push((episode.started_ms, episode.text.clone()));
-            entries.extend(steps.iter().map(|step| (step.at_ms, step.text.clone())));
-
-            let end = match episode.standing {
-                Standing::Removed => "removed",
-                Standing::NoLongerReported => "no longer reported",
-                _ => "ended",
-            };
-            entries.extend(episode.ended_ms.map(|at_ms| (at_ms, end.to_owned())));
-        }
-        entries
+        notes
     }
 
     /// What happened and what was sent, the oldest first.
     fn timeline(&self) -> Vec<(String, String)> {
-        let mut entries = self.events();
-        for message in self.found.recorded.iter().flat_map(|one| &one.messages) {
-            entries.push((message.at_ms, message.text.clone()));
-        }
-        entries.sort_by_key(|(at_ms, _)| *at_ms);
-
+        let steps = self.story.steps();
         let day = |at_ms: i64| formatted(at_ms, "%F");
-        let format = if entries
-            .iter()
-            .all(|(at_ms, _)| day(*at_ms) == day(self.now.0))
-        {
-            "%H:%M"
-        } else {
-            "%-d %b %H:%M"
-        };
-        entries
-            .into_iter()
-            .map(|(at_ms, text)| (formatted(at_ms, format), text))
+        let is_of_today = steps.iter().all(|step| day(step.at_ms) == day(self.now.0));
+        let format = if is_of_today { "%H:%M" } else { "%-d %b %H:%M" };
+
+        let steps = steps.into_iter();
+        steps
+            .map(|step| (formatted(step.at_ms, format), step.text))
             .collect()
     }
 

@@ -116,10 +116,16 @@ fn body(
 
     let ledger = Episodes::open(directory)?;
     let (episodes, older) = ledger.search(before, SHOWN, &filter)?;
+    let mut silences = BTreeMap::new();
+    for episode in &episodes {
+        silences.extend(ledger.silence(episode)?.map(|why| (episode.id, why)));
+    }
+
     let month = Month::until(now, &TimeZone::system());
     let mut page = Page {
         filter,
         episodes,
+        silences,
         older,
         month,
         bars: BTreeMap::new(),
@@ -146,6 +152,8 @@ fn body(
 struct Page {
     filter: Filter,
     episodes: Vec<Episode>,
+    /// Why episodes rang late or never, by their ids.
+    silences: BTreeMap<i64, String>,
     /// Where the next page begins.
     older: Option<i64>,
     month: Month,
@@ -161,6 +169,10 @@ struct Page {
 impl Page {
     fn days(&self) -> impl Iterator<Item = &[Episode]> {
         self.episodes.chunk_by(|one, other| day(one) == day(other))
+    }
+
+    fn silence(&self, episode: &Episode) -> Option<&String> {
+        self.silences.get(&episode.id)
     }
 
     /// The query of the next page, with the same filter.

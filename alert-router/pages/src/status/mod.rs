@@ -1,10 +1,11 @@
 //! The page `/`: the alerts that fire, how the house is, and whether notifications are delivered.
 //!
 //! `house` collects the verdicts and the last week, and `senders` says whether their alerts arrive.
-//! `overview` is the same as JSON, for `status`.
+//! `overview` is the same as JSON, for `status`, and `present` answers `explain`.
 
 mod house;
 pub(crate) mod overview;
+pub(crate) mod present;
 mod senders;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +19,7 @@ use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::secrets::Secrets;
 use gjallarhorn_daemon::shared::{JournalState, Shared};
 use gjallarhorn_daemon::time::ago;
-use gjallarhorn_engine::{TargetName, TargetStatus, Timestamp};
+use gjallarhorn_engine::{FiringGroup, TargetName, TargetStatus, Timestamp};
 use gjallarhorn_service::http::Route;
 
 use crate::Controls;
@@ -30,6 +31,8 @@ pub(crate) use house::Things;
 
 /// Lines on the page; a storm has more than anybody reads.
 const SHOWN: usize = 20;
+/// The same for what is muted. No other page has the *Undo* of each.
+const SHOWN_MUTED: usize = 200;
 
 #[derive(Template)]
 #[template(path = "status/page.html")]
@@ -43,8 +46,6 @@ struct Page<'a> {
     answers: Vec<Answer>,
     /// The hosts by the version of their exporters.
     versions: BTreeMap<&'a str, String>,
-    /// The hosts that a person works on, and until when.
-    maintenance: Vec<(String, Timestamp)>,
     targets: Vec<(TargetName, TargetStatus)>,
     senders: BTreeMap<String, (&'static str, String)>,
     journal: JournalState,
@@ -98,13 +99,9 @@ fn page(shared: &Shared, muted: Listing, house: &House, hosts: &[Host]) -> Strin
         (_, []) if troubles.iter().all(Problem::is_unknown) => "unknown",
         _ => "bad",
     };
-    let maintenance: Vec<_> = shared
-        .engine()
-        .maintenance(now)
-        .map(|(host, until)| (host.to_owned(), until))
-        .collect();
+    let has_maintenance = muted.entries.iter().any(|entry| entry.is_maintenance);
     let has_delivered = |(_, target): &(_, TargetStatus)| target.last_delivery_at.is_some();
-    let gets_through = targets.iter().all(has_delivered) && maintenance.is_empty();
+    let gets_through = targets.iter().all(has_delivered) && !has_maintenance;
     let is_quiet = troubles.is_empty() && unsent == 0 && problems.is_empty();
     let title = match house.headline() {
         Some(headline) if is_quiet => headline.to_owned(),
@@ -119,13 +116,28 @@ fn page(shared: &Shared, muted: Listing, house: &House, hosts: &[Host]) -> Strin
         muted: muted.entries,
         answers: house.answers(),
         versions: versions(hosts),
-        maintenance,
         targets,
         senders,
         journal: shared.journal(),
         now,
     };
     frame(&title, "/", AGAIN, &page.to_string())
+}
+
+/// `12 min`, and what holds its message.
+fn age_and_hold(group: &FiringGroup, now: &Timestamp) -> String {
+    match &group.hold {
+        Some(hold) => format!("{}, {}", ago(now.since(group.since)), hold.text),
+        None => facts_about(group, now),
+    }
+}
+
+/// The same below its cause, which is not named again.
+fn of_consequence(group: &FiringGroup, now: &Timestamp) -> String {
+    if group.inhibited {
+        return format!("{}, explained by its cause", ago(now.since(group.since)));
+    }
+    age_and_hold(group, now)
 }
 
 fn versions(hosts: &[Host]) -> BTreeMap<&str, String> {

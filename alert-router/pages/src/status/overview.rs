@@ -7,14 +7,14 @@ use std::sync::Arc;
 
 use gjallarhorn_daemon::api::prometheus::{Series, query};
 use gjallarhorn_daemon::control::house::{House, Verdict};
-use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH, State};
+use gjallarhorn_daemon::control::overview::{Hold, Host, Open, Overview, PATH, State};
 use gjallarhorn_daemon::names::DEFAULT_SENDER;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 use gjallarhorn_service::http::{Answer, Route};
 
 use super::Status;
 use super::house::house;
-use crate::facts::muted::Listing;
+use crate::facts::muted::{Entry, Listing};
 use crate::facts::{order, problems};
 use crate::{Controls, status};
 
@@ -74,6 +74,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         State::Faulty => Verdict::Warning,
     };
     let open = |group: FiringGroup| Open {
+        hold: group.hold.as_ref().map(Hold::of),
         id: group.id.0,
         severity: group.severity.as_str().to_owned(),
         host: group.host,
@@ -92,7 +93,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         version,
         hosts,
         open,
-        muted: muted.entries.iter().map(|one| one.line.clone()).collect(),
+        muted: muted.entries.iter().map(Entry::text).collect(),
         arriving: muted.arriving_lines(),
         watchdog_age_seconds,
         problems,

@@ -1,38 +1,65 @@
-//! `explain`: the ledger in words.
+//! `explain`: why an alert rang or did not, and what went wrong lately.
 
 use std::process::ExitCode;
 
+use anyhow::{Context as _, Result};
+use gjallarhorn_client::Method;
+use gjallarhorn_daemon::clock::machine_time;
+use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::control::present::{PATH, Present};
+use gjallarhorn_daemon::explain::{Explanation, Question};
 use gjallarhorn_daemon::ledger;
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_install::flags::Options;
-use gjallarhorn_install::outcome::{FAILED, WRONG, complain, read_config};
+use gjallarhorn_install::local;
+use gjallarhorn_install::outcome::{FAILED, WRONG, exit_code, read_config, report};
+use gjallarhorn_service::runtime;
+use url::form_urlencoded::Serializer;
 
-/// Explains an alert, or what went wrong lately.
+/// Explains the alerts that the words name. Without words, it says what went wrong lately.
 #[must_use]
-pub(crate) fn run(options: &Options, what: Option<&str>) -> ExitCode {
+pub(crate) fn run(options: &Options, words: &[String]) -> ExitCode {
     let Some(config) = read_config(&options.source()) else {
         return WRONG.into();
     };
-    let told = match what {
-        Some(what) => ledger::explain(&config.state_dir, what),
-        None => ledger::troubles(&config.state_dir).map(Some),
-    };
-    match told {
-        Ok(Some(text)) => {
-            print(&text);
-            ExitCode::SUCCESS
-        }
-        Ok(None) => {
-            print(&format!(
-                "the ledger knows no fingerprint, alertname or id like this: {}\n\
-                 what happened in the last 10 seconds may not be in it yet\n",
-                what.unwrap_or_default()
-            ));
-            FAILED.into()
-        }
-        Err(failure) => {
-            complain(&failure);
-            FAILED.into()
-        }
+    if words.is_empty() {
+        return report(ledger::troubles(&config.state_dir).map_err(Into::into));
     }
+
+    match runtime::block_on(explain(options, &config, &words.join(" "))) {
+        Ok(Explanation { text, is_found }) => {
+            print(&text);
+            if is_found {
+                ExitCode::SUCCESS
+            } else {
+                FAILED.into()
+            }
+        }
+        Err(error) => exit_code(Err(error)),
+    }
+}
+
+async fn explain(options: &Options, config: &Config, what: &str) -> Result<Explanation> {
+    if let Some(text) = ledger::delivery(&config.state_dir, what)? {
+        return Ok(Explanation {
+            text,
+            is_found: true,
+        });
+    }
+
+    let question = Question::read(&config.state_dir, what)?;
+    let present = present(options, config, what, &question.ids()).await;
+    let present = present.map_err(|error| format!("{error:#}"));
+    Ok(question.answer(config, present, machine_time()).await?)
+}
+
+/// Asks the running router.
+async fn present(options: &Options, config: &Config, what: &str, ids: &[&str]) -> Result<Present> {
+    let query = Serializer::new(String::new())
+        .extend_pairs([("what", what), ("ids", &ids.join(" "))])
+        .finish();
+    let path = format!("{PATH}?{query}");
+
+    let body = local::answer(options.web_config.as_deref(), config, Method::GET, &path).await?;
+    serde_json::from_str(&body).context("another program answers at the router's address")
 }

@@ -44,7 +44,7 @@ pub(crate) fn run_command(verb: Option<Command>, mut options: Options) -> ExitCo
         Command::Check(flags) => check::run(&options, &flags),
         Command::Status { schema: true, .. } => status::schema(),
         Command::Status { json, .. } => status::run(&options, json),
-        Command::Explain { what } => explain::run(&options, what.as_deref()),
+        Command::Explain { what } => explain::run(&options, &what),
         Command::History { days } => history::run(&options, days),
         Command::Maintenance { host, time } => maintenance::run(&options, &host, &time),
         Command::Close { what, all } => ask::close(&options, &what, all),

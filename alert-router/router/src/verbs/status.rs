@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result};
 use gjallarhorn_client::Method;
 use gjallarhorn_daemon::control::answers::Answer;
 use gjallarhorn_daemon::control::house::Verdict;
-use gjallarhorn_daemon::control::overview::{Host, Overview, PATH, State};
+use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH, State};
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_install::flags::Options;
 use gjallarhorn_install::outcome::{FAILED, WRONG, read_config, report};
@@ -63,14 +63,10 @@ fn text(overview: &Overview) -> String {
     // Each host of several that went away together has an alert with the same line.
     let mut lines = BTreeSet::new();
     let open = overview.open.iter();
-    let open = open.filter(|open| lines.insert((&open.line, open.muted)));
+    let open = open.filter(|open| lines.insert((&open.line, held(open))));
     let open = open.map(|open| {
-        format!(
-            "{} (began {} ago{})",
-            open.line,
-            age(open.age_seconds),
-            if open.muted { ", muted" } else { "" }
-        )
+        let began = age(open.age_seconds);
+        format!("{} (began {began} ago{})", open.line, held(open))
     });
     let width = overview
         .hosts
@@ -103,6 +99,15 @@ fn text(overview: &Overview) -> String {
         section("Muted", overview.muted.iter().cloned()),
         section("Hosts", hosts)
     )
+}
+
+/// What holds its message, after a comma.
+fn held(open: &Open) -> String {
+    match &open.hold {
+        Some(hold) => format!(", {}", hold.text),
+        None if open.muted => ", muted".to_owned(),
+        None => String::new(),
+    }
 }
 
 fn answer(answer: Answer) -> String {

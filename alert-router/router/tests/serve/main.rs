@@ -16,8 +16,10 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 mod alert_page;
+mod explain;
 mod guards;
 mod hostile;
+mod muted;
 mod newer_checks;
 mod refused;
 mod scrapes;
@@ -226,8 +228,8 @@ fn an_alert_is_told_and_explained_and_survives_a_crash() {
 fn maintenance_begins_and_ends_with_the_token_of_the_configuration() {
     let router = Router::with_token("");
     let maintenance = |host, time| router.command(&["maintenance", host, time]);
-    let begun = "No messages about odin for 30m. If something is wrong then, you get one message.\n\
-                 Warning: The name odin was not checked: the router has no list of hosts from Prometheus.\n";
+    let begun = "Warning: The name odin was not checked: the router has no list of hosts from Prometheus.\n\
+                 No messages about odin for 30m. If something is wrong then, you get one message.\n";
     assert_eq!(maintenance("odin", "30m"), (Some(0), begun.to_owned()));
     router.until("/v1/ledger?since=0", "odin is under maintenance until ");
     assert_eq!(
@@ -288,7 +290,7 @@ fn a_clean_end_leaves_one_file_with_the_whole_ledger() {
         .output();
     let words = String::from_utf8(output.expect("runs").stdout).expect("is text");
     assert!(
-        words.contains("received Tank") && words.contains("attempt 1: delivered"),
+        words.starts_with("odin: Tank is gone") && words.contains("only on the page /preview"),
         "{words}"
     );
 }

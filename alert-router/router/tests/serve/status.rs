@@ -128,7 +128,7 @@ fn a_host_is_one_line_and_the_watchdog_of_a_cluster_does_not_prove_its_path() {
 }
 
 /// An Alertmanager with one alert that it has not sent, and which began at this time.
-fn alertmanager_with(starts_at: jiff::Timestamp) -> String {
+pub(super) fn alertmanager_with(starts_at: jiff::Timestamp) -> String {
     let alert = json!({
         "fingerprint": "a", "startsAt": starts_at.to_string(), "status": {"state": "active", "mutedBy": []},
         "labels": {"alertname": "Tank", "severity": "critical"}, "annotations": {"summary": "odin: Tank is gone"},

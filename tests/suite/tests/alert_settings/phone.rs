@@ -225,11 +225,8 @@ fn settings_reach_the_phone_and_no_change_of_them_looks_like_a_recovery() -> Res
     ensure!(home.shows("🔴 loki", "pool media is 92 % full")?.rang());
     home.never_shows(&["✅", "❔"])?;
     // Alertmanager would let the warning expire only after four minutes.
-    let said = home
-        .router
-        .program("explain")?
-        .arg("ZfsPoolCapacity")
-        .run(TIMEOUT)?;
+    let said = gjallarhorn_daemon::ledger::received(home.router.state(), "ZfsPoolCapacity")?;
+    let said = said.unwrap_or_default();
     ensure!(said.contains("from alertmanager, over"), "{said}");
 
     home.apply(&critical.replace("95%", "99%"))?;

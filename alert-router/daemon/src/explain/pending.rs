@@ -1,0 +1,170 @@
+//! What Prometheus knows of faults whose alerts wait for their `for`.
+//!
+//! A plain rule is then in the state `pending`. The rules of this project count the seconds in a
+//! series instead (rules/source/README.md).
+
+use gjallarhorn_engine::Labels;
+use serde::Deserialize;
+
+use super::{Record, Words, about};
+use crate::api::Api;
+use crate::api::prometheus::{Series, query, range};
+use crate::api::prometheus_pages::Page;
+use crate::time::span;
+
+/// For how many seconds a fault was seen.
+const LASTED: &str = "gjallarhorn:alert:lasted";
+/// When a plain rule became pending.
+const ACTIVE_AT: &str = "ALERTS_FOR_STATE";
+/// Labels that the series of an alert do not share with it.
+const OWN_LABELS: [&str; 4] = ["__name__", "alert_group", "alert_id", "alertstate"];
+/// An alert whose severity is set by the owner has that of its series in this label.
+const DEFAULT_SEVERITY: &str = "default_severity";
+/// The most faults that are looked at for one question.
+const MAX_NAMED: usize = 200;
+
+/// For how long the fault of an episode had been seen when its alert fired. `None` if it fired at
+/// once, or if Prometheus does not say.
+pub async fn pending_ms(prometheus: &Api, record: &Record) -> Option<i64> {
+    let alert = record.first_alert()?;
+    let name = serde_json::to_string(alert.labels.get("alertname")?).ok()?;
+    let [lasted, active_at] = [LASTED, ACTIVE_AT].map(|one| format!("{one}{{alertname={name}}}"));
+    let began = format!("timestamp({lasted}) - {lasted} or {active_at}");
+
+    let fired_ms = alert.starts_at.0;
+    let found = range(prometheus, &began, fired_ms / 1000 + 1, 1, 0).await;
+    let found = found.ok()?.into_iter();
+    let own = found.filter(|series| is_of(&series.metric, &alert.labels));
+    let began_ms = own.filter_map(|one| ms(&one.values.first()?.1)).min()?;
+    // Prometheus keeps the start of a plain rule in whole seconds.
+    Some(fired_ms.saturating_sub(began_ms)).filter(|pending_ms| *pending_ms >= 2000)
+}
+
+/// The alerts of Prometheus that some words name, as lines.
+#[derive(Debug, Default)]
+pub(super) struct Named {
+    pub(super) pending: Vec<String>,
+    pub(super) firing: Vec<String>,
+}
+
+/// Asks for them. The error says why they are not known.
+pub(super) async fn named(prometheus: &Api, words: &Words) -> Result<Named, String> {
+    let names = format!("{{__name__=~\"{LASTED}|{ACTIVE_AT}|ALERTS\"}}");
+    let all = query(prometheus, &names).await;
+    let all = all.map_err(|why| format!("Prometheus cannot be reached ({why})"))?;
+    // The Watchdog alert always fires.
+    if all.is_empty() {
+        return Err("Prometheus has just started, or runs no alert rules".to_owned());
+    }
+
+    let (mut firing, mut seen) = (Vec::new(), Vec::new());
+    for series in &all {
+        match series.label("alertstate") {
+            "firing" => firing.push(series),
+            "" if words.are_in(shown(series).values()) => seen.push(series),
+            _ => {}
+        }
+    }
+    seen.truncate(MAX_NAMED);
+    seen.retain(|one| !firing.iter().any(|alert| is_of(&one.metric, &alert.metric)));
+
+    let rules = match seen.is_empty() {
+        true => Rules::default(),
+        false => prometheus.ask().await.unwrap_or_default(),
+    };
+    let firing = firing.into_iter().map(shown);
+    let firing = firing.filter(|labels| words.are_in(labels.values()));
+    Ok(Named {
+        pending: seen.into_iter().map(|one| line(one, &rules)).collect(),
+        firing: firing.map(|labels| about(&labels)).collect(),
+    })
+}
+
+fn line(series: &Series, rules: &Rules) -> String {
+    let about = about(&shown(series));
+    let Some(value_ms) = ms(&series.value.1) else {
+        return about;
+    };
+    let seen_ms = match series.label("__name__") {
+        LASTED => value_ms,
+        _ => seconds_in_ms(series.value.0).saturating_sub(value_ms),
+    };
+
+    let seen = format!("{about}: seen for {}", span(seen_ms));
+    match rules.wait_ms(series).filter(|wait_ms| *wait_ms > seen_ms) {
+        Some(wait_ms) => {
+            let rest = span(wait_ms.saturating_sub(seen_ms));
+            format!("{seen}, fires in {rest} if it stays")
+        }
+        None => seen,
+    }
+}
+
+fn shown(series: &Series) -> Labels {
+    let mut labels = series.metric.clone();
+    labels.retain(|name, _| !OWN_LABELS.contains(&name.as_str()));
+    labels
+}
+
+/// Whether a series belongs to an alert, which may have further labels.
+fn is_of(series: &Labels, alert: &Labels) -> bool {
+    series.iter().all(|(name, value)| {
+        alert.get(name) == Some(value)
+            || OWN_LABELS.contains(&name.as_str())
+            || (name == "severity" && alert.get(DEFAULT_SEVERITY) == Some(value))
+    })
+}
+
+fn ms(seconds: &str) -> Option<i64> {
+    let seconds: f64 = seconds.parse().ok()?;
+    seconds.is_finite().then(|| seconds_in_ms(seconds))
+}
+
+#[expect(clippy::cast_possible_truncation, reason = "the cast saturates")]
+fn seconds_in_ms(seconds: f64) -> i64 {
+    (seconds * 1000.0) as i64
+}
+
+/// The alerting rules, from the API of Prometheus.
+#[derive(Default, Deserialize)]
+struct Rules {
+    groups: Vec<Group>,
+}
+
+impl Page for Rules {
+    const PATH: &str = "/api/v1/rules?type=alert&exclude_alerts=true";
+}
+
+#[derive(Deserialize)]
+struct Group {
+    rules: Vec<Rule>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Rule {
+    name: String,
+    query: String,
+    /// Its `for`, in seconds.
+    duration: f64,
+    labels: Labels,
+}
+
+impl Rules {
+    /// How long the alert of a series waits, if that is the same for all hosts.
+    fn wait_ms(&self, series: &Series) -> Option<i64> {
+        let rules = self.groups.iter().flat_map(|group| &group.rules);
+        let mut own = rules.filter(|rule| {
+            let severity = rule.labels.get(DEFAULT_SEVERITY);
+            let severity = severity.or(rule.labels.get("severity"));
+            rule.name == series.label("alertname")
+                && severity.is_none_or(|severity| severity == series.label("severity"))
+        });
+        let rule = own.next().filter(|_| own.next().is_none())?;
+
+        if series.label("__name__") == LASTED {
+            return ms(rule.query.rsplit_once(" >= ")?.1);
+        }
+        Some(seconds_in_ms(rule.duration))
+    }
+}

@@ -1,0 +1,260 @@
+//! `status`, `explain` and the pages agree on why the phone is silent.
+
+use serde_json::{Value, json};
+
+use super::alert_page::send;
+use super::guards::{between, form};
+use super::*;
+
+/// Waits until the open alert with these words is held for this reason, and everything says so in
+/// the same words. The end of a hold may move between two questions.
+fn all_say(router: &Router, words: &[&str], why: &str) {
+    let ends = Instant::now() + LOAD_TIMEOUT;
+    while let Err(answer) = agree(router, words, why) {
+        assert!(Instant::now() < ends, "{why} is not in {answer}");
+        std::thread::sleep(PAUSE);
+    }
+}
+
+fn agree(router: &Router, words: &[&str], why: &str) -> Result<(), String> {
+    let status = router.command(&["status", "--json"]).1;
+    let json: Value = serde_json::from_str(&status).expect("is JSON");
+    let mut open = json["open"].as_array().expect("a list").iter();
+    let open = open.find(|open| {
+        let line = open["line"].to_string();
+        words.iter().all(|word| line.contains(word)) && open["hold"]["why"] == why
+    });
+    let open = open.ok_or(status)?;
+    let [id, text] = [&open["id"], &open["hold"]["text"]].map(|one| one.as_str().expect("text"));
+
+    let page = |path: &str| {
+        let page = router.ask("GET", path, "").1;
+        page.replace("&#39;", "'").replace("&#34;", "\"")
+    };
+    // There it stands below its cause.
+    let listed = if why == "explained" {
+        "explained by its cause"
+    } else {
+        text
+    };
+    let explained = router.command(&[&["explain"], words].concat()).1;
+    for (answer, part) in [
+        (router.command(&["status"]).1, format!(" ago, {text})\n")),
+        (explained, format!("  Held now: {text}.\n")),
+        (
+            page(&format!("/alert/{id}/1")),
+            format!("Held now: {text}."),
+        ),
+        (page("/"), format!(", {listed}</small>")),
+    ] {
+        if !answer.contains(&part) {
+            return Err(format!("{answer}, which lacks {part}"));
+        }
+    }
+    Ok(())
+}
+
+/// The configuration of a target whose server closes each connection without an answer.
+fn failing_phone(folder: &Path) -> String {
+    let server = TcpListener::bind("127.0.0.1:0").expect("binds");
+    let url = format!("http://{}/alerts", server.local_addr().expect("an address"));
+    std::thread::spawn(move || server.incoming().for_each(drop));
+
+    let file = folder.join("topic");
+    std::fs::write(&file, url).expect("writes");
+    let file = file.display();
+    format!("ntfy: {{phone: {{topic_url_file: {file}, allow_http: true}}}}\n")
+}
+
+#[test]
+fn quiet_hours_are_named_everywhere_and_also_without_the_router() {
+    let mut router = Router::with_token("");
+    let hour = |later: i64| {
+        let at = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(later);
+        gjallarhorn_daemon::time::formatted(at.as_millisecond(), "%H:00")
+    };
+    let token = router.folder.path().join("token");
+    router.end();
+    router.configure(&format!(
+        "timing: {{settle: 0s, quiet_hours: {}-{}}}\nendpoint: {{bearer_token_files: [{}]}}\n{}",
+        hour(-2),
+        hour(3),
+        token.display(),
+        failing_phone(router.folder.path())
+    ));
+    router.start();
+    send(&router, "PoolWorn", "warning", "tank", "firing", 10);
+
+    all_say(&router, &["odin", "tank"], "quiet_hours");
+    router.until("/history", "has not rung: quiet hours");
+    let history = router.command(&["history", "--days", "9999"]).1;
+    assert!(history.contains("(has not rung: quiet hours"), "{history}");
+
+    // The command goes on asking at the address of the router.
+    let (child, _) = router.running.as_mut().expect("runs");
+    child.kill().and_then(|()| child.wait()).expect("ends");
+    let (code, text) = router.command(&["explain", "odin"]);
+    assert!(
+        code == Some(0)
+            && text.contains("  held: quiet hours")
+            && text.contains("What holds an alert now is not known")
+            && !text.contains("Held now"),
+        "{text}"
+    );
+}
+
+#[test]
+fn so_are_a_maintenance_a_cause_and_the_wait_for_one() {
+    let router = Router::with_token("");
+    send(&router, "ZfsPoolSuspended", "critical", "usb", "firing", 10);
+    send(&router, "ZfsDataErrors", "critical", "usb", "firing", 10);
+    all_say(&router, &["ZfsDataErrors"], "explained");
+
+    send(&router, "RouterDown", "warning", "none", "firing", 10);
+    all_say(&router, &["RouterDown"], "awaits_cause");
+
+    assert_eq!(router.command(&["maintenance", "odin", "30m"]).0, Some(0));
+    send(&router, "PoolWorn", "critical", "tank", "firing", 10);
+    all_say(&router, &["odin", "tank"], "maintenance");
+    assert_eq!(router.ask("GET", "/v1/explain?what=odin", "").0, 401);
+}
+
+#[test]
+fn so_is_a_person_who_is_on_it() {
+    let router = Router::with_token("login: false\n");
+    send(&router, "PoolWorn", "critical", "tank", "firing", 10);
+    router.until("/metrics", r#"outcome="delivered"} 1"#);
+    let told = router.command(&["explain", "tank"]).1;
+    assert!(told.contains("Nothing holds it now."), "{told}");
+
+    let rest = between(&router.ask("GET", "/", "").1, "href=\"/alert/", &['"']).concat();
+    let path = format!("/alert/{rest}");
+    let page = router.ask("GET", &path, "").1;
+    let seen = between(&page, "name=\"seen\" value=\"", &['"']).concat();
+    let body = format!("{}&seen={seen}&do=ack", form(&page));
+    assert_eq!(router.ask("POST", &path, &body).0, 303);
+
+    all_say(&router, &["tank"], "muted");
+}
+
+#[test]
+fn so_is_a_target_that_fails() {
+    let folder = TempDir::new().expect("a folder");
+    let router = Router::with_token(&failing_phone(folder.path()));
+    send(&router, "PoolWorn", "critical", "tank", "firing", 10);
+    all_say(&router, &["tank"], "delivery");
+    router.until("/history", "has not rung: phone did not take the message");
+}
+
+/// A Prometheus in which two faults wait, one by a rule of this project and one by a plain rule.
+/// The alert about the pool `usb` fires, after a wait of 15 minutes.
+fn prometheus() -> String {
+    let series = |name: &str, alert: &str, pool: &str, value: &str| {
+        let labels = json!({"__name__": name, "alertname": alert, "severity": "warning",
+                            "instance": "odin", "job": "a", "pool": pool});
+        json!({"metric": labels, "value": [5000.0, value], "values": [[5000.0, value]]})
+    };
+    let lasted = "gjallarhorn:alert:lasted";
+    let mut firing = series("ALERTS", "PoolWorn", "usb", "1");
+    firing["metric"]["alertstate"] = json!("firing");
+    let now = [
+        series(lasted, "PoolWorn", "tank", "240"),
+        series(lasted, "PoolWorn", "usb", "2000"),
+        series("ALERTS_FOR_STATE", "PoolWorn", "usb", "3900"),
+        series("ALERTS_FOR_STATE", "Plain", "tank", "4880"),
+        firing,
+    ];
+    // 2026-01-05 01:55 and 00:00.
+    let began = [("usb", "1767578100"), ("tank", "1767571200")];
+    let began = began.map(|(pool, at)| series(lasted, "PoolWorn", pool, at));
+    let rules = json!([
+        {"name": "PoolWorn", "query": format!("a and {lasted} >= 900"), "duration": 0},
+        {"name": "Plain", "query": "a >= 1", "duration": 600},
+    ]);
+
+    scrapes::serving(move |head| match head {
+        _ if head.contains("/rules") => json!({"data": {"groups": [{"rules": rules}]}}),
+        _ if head.contains("/query_range") => json!({"data": {"result": began}}),
+        _ => json!({"data": {"result": now}}),
+    })
+}
+
+#[test]
+fn a_subject_without_an_alert_has_what_is_pending_or_that_nothing_is() {
+    let router = Router::with_token(&format!("prometheus: {}\n", prometheus()));
+    let about = "instance odin, pool tank, severity warning";
+    let pending = format!(
+        "Pending in Prometheus:\n  \
+         PoolWorn, {about}: seen for 4 min, fires in 11 min if it stays\n  \
+         Plain, {about}: seen for 2 min, fires in 8 min if it stays\n\n\
+         The router has no such alert open.\n"
+    );
+    assert_eq!(router.command(&["explain", "tank"]), (Some(0), pending));
+
+    for (word, code, part) in [
+        ("usb", 0, "Firing in Prometheus:\n  PoolWorn, "),
+        ("usb", 0, "Nothing is pending"),
+        ("thor", 1, "knows no alert with these words: thor\n"),
+        ("thor", 1, "Nothing is pending"),
+    ] {
+        let (exit, text) = router.command(&["explain", word]);
+        assert!(exit == Some(code) && text.contains(part), "{text}");
+    }
+
+    send(&router, "PoolWorn", "warning", "usb", "firing", 10);
+    router.until("/history", "pool usb");
+    let began = "the fault began, and was pending for 15 min";
+    let text = router.command(&["explain", "usb"]).1;
+    assert!(
+        text.contains(began) && !text.contains("Firing in"),
+        "{text}"
+    );
+    let rest = between(
+        &router.ask("GET", "/history", "").1,
+        "href=\"/alert/",
+        &['"'],
+    )
+    .concat();
+    router.until(&format!("/alert/{rest}"), began);
+}
+
+#[test]
+fn what_cannot_be_asked_is_not_known() {
+    let broken = scrapes::serving(|_| json!(1));
+    let empty = scrapes::answering(|_| Vec::new());
+    for (config, part) in [
+        (String::new(), "has no `prometheus`"),
+        (format!("prometheus: {broken}\n"), "cannot be reached"),
+        (format!("prometheus: {empty}\n"), "runs no alert rules"),
+        (
+            format!("alertmanagers: [{broken}]\n"),
+            "What Alertmanager has is not known",
+        ),
+    ] {
+        let (code, text) = Router::with_token(&config).command(&["explain", "odin"]);
+        assert!(
+            code == Some(1) && text.contains(part) && !text.contains("Nothing is pending"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn an_alert_that_alertmanager_has_not_sent_is_found_by_its_name() {
+    let router = Router::with_token(&status::alertmanager_with(jiff::Timestamp::now()));
+    let (code, text) = router.command(&["explain", "tank"]);
+    let line = "Firing in Alertmanager:\n  odin: Tank is gone (not sent to the router yet)\n";
+    assert!(code == Some(0) && text.starts_with(line), "{text}");
+}
+
+#[test]
+fn an_alert_that_a_route_drops_says_so() {
+    let router = Router::with_token("routes: {routes: [{match: [pool=tank], drop: true}]}\n");
+    send(&router, "PoolWorn", "warning", "tank", "firing", 10);
+    router.until("/v1/ledger", "Unrouted");
+    let (code, text) = router.command(&["explain", "PoolWorn"]);
+    assert!(
+        code == Some(0) && text.contains("a route drops it"),
+        "{text}"
+    );
+}
