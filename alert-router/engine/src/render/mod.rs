@@ -255,8 +255,9 @@ fn shared_labels(group: &Group) -> Labels {
 }
 
 impl FiringGroup {
-    /// What a maintenance may call the thing that it is about, apart from its host.
-    pub fn other_names(&self) -> Vec<String> {
-        crate::state::nodes::other_names(&(&self.shared_labels).into())
+    /// What a maintenance may call the thing that an alert with these labels is about, apart from
+    /// its host.
+    pub fn other_names(labels: &Labels) -> Vec<String> {
+        crate::state::nodes::other_names(&labels.into())
     }
 }

@@ -1,4 +1,5 @@
-//! All that is wrong and does not ring, for the status and the weekly report.
+//! All that mutes an alert, and all that is wrong and does not ring, for the status and the weekly
+//! report.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -6,9 +7,11 @@ use std::time::Duration;
 use super::line;
 use crate::describe;
 use crate::event::Suppression;
+use crate::hold::rules::ACKNOWLEDGED;
 use crate::hold::{self, Why};
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
+use crate::reaction::Reaction;
 use crate::state::{Group, State, TrackedAlert};
 use crate::text::{day_and_time, duration};
 use crate::time::Timestamp;
@@ -18,7 +21,7 @@ use crate::webhook::Alert;
 /// (`group_interval`) before it sends one.
 const ON_ITS_WAY: Duration = Duration::from_secs(6 * 60);
 
-/// A warning or a critical alert that does not ring, or whose return would not.
+/// One thing that mutes a group, or a warning or a critical alert that waits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Muted {
     /// What is or was wrong, without a mark and without advice.
@@ -31,6 +34,19 @@ pub struct Muted {
     pub episode: Option<(GroupId, u64)>,
     /// Whether it has not rung only because it is new. Alertmanager is still expected to send it.
     pub is_on_its_way: bool,
+    /// The reaction that mutes it. "I'm on it" counts as 👀.
+    pub reaction: Option<Reaction>,
+    /// Whether it stands for silences, of which Alertmanager has the list.
+    pub is_silence: bool,
+}
+
+impl Muted {
+    /// What is wrong by these alerts of Alertmanager, in the words of [`Muted::text`].
+    pub fn text_of<'a>(alerts: impl IntoIterator<Item = &'a Alert>) -> String {
+        let tracked = |alert: &Alert| TrackedAlert::new(alert, alert.starts_at, 0);
+        let alerts: Vec<TrackedAlert> = alerts.into_iter().map(tracked).collect();
+        describe::subject_of(alerts.iter().collect())
+    }
 }
 
 /// See [`crate::Engine::muted`].
@@ -42,17 +58,32 @@ pub(crate) fn muted(
 ) -> Vec<Muted> {
     let mut all = unsent(state, policy, now, listed);
     for (id, group) in state.groups.iter() {
-        if group.severity() > Severity::Info
-            && let Some(why) = why(group, state, policy, now)
-        {
+        let entry = |why: String| Muted {
+            text: line::subject(group),
+            why,
+            severity: group.severity(),
+            episode: Some((id.clone(), group.episode)),
+            is_on_its_way: false,
+            reaction: None,
+            is_silence: false,
+        };
+
+        for (reaction, why) in reactions(group, policy, now) {
             all.push(Muted {
-                text: line::subject(group),
-                why,
-                severity: group.severity(),
-                episode: Some((id.clone(), group.episode)),
-                is_on_its_way: false,
+                reaction: Some(reaction),
+                ..entry(why)
             });
         }
+        if let Some(silence @ Suppression::Silenced(_)) = group.suppression
+            && silence.lasts(now)
+        {
+            let over = if group.open { "" } else { "over, " };
+            all.push(Muted {
+                is_silence: true,
+                ..entry(over.to_owned() + &suppressed(silence, policy, now))
+            });
+        }
+        all.extend(wait(group, state, policy, now).map(entry));
     }
     all.sort_by_key(|muted| std::cmp::Reverse(muted.severity));
     all
@@ -89,19 +120,25 @@ fn unsent(
                 None => "Alertmanager has not sent it".to_owned(),
             };
             unsent.push(Muted {
-                text: describe::subject_of(vec![&TrackedAlert::new(alert, now, 0)]),
+                text: Muted::text_of([alert]),
                 why,
                 severity,
                 episode: None,
                 is_on_its_way,
+                reaction: None,
+                is_silence: matches!(suppression, Some(Suppression::Silenced(_))),
             });
         }
     }
     unsent
 }
 
-fn why(group: &Group, state: &State, policy: &Policy, now: Timestamp) -> Option<String> {
+/// The 🔕 and the 👀 of a group, each with its end. One *Undo* ends the 🔕 on all its messages, so
+/// they are one entry.
+fn reactions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<(Reaction, String)> {
     let time = |until: Timestamp| day_and_time(until, now, &policy.zone);
+    let mut reactions = Vec::new();
+
     let mutes = group.mutes().filter(|mute| mute.lasts(now));
     if let Some(until) = mutes.map(|mute| mute.until).max() {
         let what = match group.muted_until() {
@@ -109,16 +146,33 @@ fn why(group: &Group, state: &State, policy: &Policy, now: Timestamp) -> Option<
             None if group.open => "🔕 on some of its alerts",
             None => "over, 🔕 stands",
         };
-        return Some(format!("{what} until {}", time(until)));
+        reactions.push((Reaction::Silence, format!("{what} until {}", time(until))));
+    }
+
+    if let Some(until) = group.acknowledged_at.map(|since| since.after(ACKNOWLEDGED))
+        && group.open
+        && group.is_acknowledged()
+        && until > now
+    {
+        let why = format!("somebody is on it until {}", time(until));
+        reactions.push((Reaction::Acknowledge, why));
+    }
+    reactions
+}
+
+/// Why a warning or a critical alert does not ring, if no reaction or silence says it.
+fn wait(group: &Group, state: &State, policy: &Policy, now: Timestamp) -> Option<String> {
+    if !group.open || group.severity() == Severity::Info {
+        return None;
+    }
+    if group.suppression == Some(Suppression::Inhibited) {
+        return Some(suppressed(Suppression::Inhibited, policy, now));
     }
 
     let held = hold::of_group(state, policy, group, now)?;
     match (held.why, held.until) {
-        (Why::Batch | Why::Delivery, _) if group.is_acknowledged() => {
-            Some("somebody is on it".to_owned())
-        }
-        // Its cause is listed, or it rings within minutes.
-        (Why::Explained, None) | (Why::Batch | Why::Delivery, _) => None,
+        // Its cause or its mute is listed, or it rings within minutes.
+        (Why::Explained, None) | (Why::Muted | Why::Batch | Why::Delivery, _) => None,
         // The time that is left shows a wrong time zone.
         (Why::QuietHours, Some(until)) => {
             Some(format!("{}, in {}", held.text, duration(until.since(now))))

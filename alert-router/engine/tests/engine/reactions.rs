@@ -361,3 +361,31 @@ fn the_mutes_of_0_4_hold() {
     assert!(rings("voters", "pi-3"));
     assert!(rings("first", "1001 1003"));
 }
+
+#[test]
+fn each_thing_that_mutes_a_group_is_listed_with_its_end_also_for_an_info() {
+    for severity in ["critical", "info"] {
+        let mut world = World::new(policy());
+        turn_on(&mut world);
+        world.receive(hook("g", &[alert("Degraded", severity, "tank", 0)]));
+        world.wait(HOUR).deliver_all(&discord());
+        let group = world.engine.firing_groups().remove(0).id;
+        world.apply(&Event::Acknowledged {
+            group: group.clone(),
+        });
+        let until = world.now.after(std::time::Duration::from_secs(4 * HOUR));
+        let suppression = Some(gjallarhorn_engine::Suppression::Silenced(until));
+        world.apply(&Event::Suppressed { group, suppression });
+
+        let mut expected = vec![
+            "somebody is on it until 25 Nov 03:10",
+            "silenced until 07:10",
+        ];
+        if severity == "critical" {
+            react(&mut world, "m1", Reaction::Silence, None);
+            expected.insert(0, "🔕 until 8 Dec 03:10");
+        }
+        let listed = world.engine.muted(world.now, &[]);
+        assert_eq!(Vec::from_iter(listed.iter().map(|one| &one.why)), expected);
+    }
+}

@@ -29,26 +29,15 @@ pub(super) async fn press(
     seen: &str,
 ) -> Result<()> {
     ensure!(
-        !found.is_own() || ["ack", "unack", "unsilence"].contains(&button),
+        !found.is_own() || ["ack", "unack", "unmute"].contains(&button),
         "The router's own alerts cannot be silenced"
     );
     let event = match button {
         "unack" if found.firing.is_some() => Event::Unacknowledged { group },
+        "unmute" => Event::Reacted {
+            change: ReactionChange::Unmuted(group),
+        },
         "unsilence" => {
-            if found
-                .live
-                .as_ref()
-                .is_some_and(|live| live.muted_until.is_some())
-            {
-                let unmuted = Event::Reacted {
-                    change: ReactionChange::Unmuted(group.clone()),
-                };
-                controls.events.apply(unmuted).await?;
-                // A reaction needs no Alertmanager.
-                if alertmanagers.is_none() || found.is_own() {
-                    return Ok(());
-                }
-            }
             ensure!(
                 !found.alerts.is_empty(),
                 "The alerts of this episode are no longer known. End the silence in Alertmanager"

@@ -1,80 +1,108 @@
-//! The hosts that the router has heard of, to offer them for maintenance and to notice a typing
-//! error.
+//! The hosts and other things that the router has heard of, to offer them for maintenance and to
+//! notice a typing error.
 
 use std::collections::BTreeSet;
 
 use gjallarhorn_daemon::names::{is_host, short};
 use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_engine::{FiringGroup, Labels};
 use gjallarhorn_text::host::is_same;
 
+use crate::verdicts;
 use crate::wall::prometheus::Prometheus;
+use crate::wall::tiles::Kind;
 
 /// How alike two names must be for one to be suggested, from 0 to 1.
 const MIN_SIMILARITY: f64 = 0.7;
 
-/// The names of hosts.
+/// The names that a maintenance can have.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Hosts {
-    /// Those that Prometheus scrapes, and those with an alert.
+    /// The hosts that Prometheus scrapes, and those with an alert.
     pub names: BTreeSet<String>,
+    /// The backups, websites, UPS and clusters of Prometheus, and what else has an alert.
+    others: BTreeSet<String>,
     /// Whether Prometheus has named any. Otherwise healthy hosts are missing.
     is_complete: bool,
+}
+
+/// Whether a maintenance can have this name: that of a host, or one such as `media/jellyfin`.
+pub(crate) fn is_name(name: &str) -> bool {
+    let is_part = |part: &str| is_host(part) && part != "." && part != "..";
+    name.len() <= 253 && name.split('/').all(is_part)
 }
 
 impl Hosts {
     /// Asks Prometheus and the engine.
     pub(crate) async fn known(shared: &Shared, prometheus: Option<&Prometheus>) -> Hosts {
-        let mut names = BTreeSet::new();
+        let mut known = Hosts::default();
         if let Some(prometheus) = prometheus {
-            names.extend(
-                prometheus
-                    .numbers()
-                    .await
-                    .tiles
-                    .iter()
-                    .filter_map(|tile| tile.machine().map(str::to_owned)),
-            );
+            let (numbers, details) = prometheus.everything().await;
+            for tile in numbers.tiles {
+                known.names.extend(tile.machine().map(str::to_owned));
+                if matches!(tile.kind, Kind::Backup | Kind::Cluster) {
+                    known.others.insert(tile.name);
+                }
+            }
+            for (kind, name, _) in &details.supply.subjects {
+                if *kind != verdicts::Kind::Network {
+                    known.add(&Labels::from([("target".to_owned(), name.clone())]));
+                }
+            }
+            for alert in &details.alerts {
+                known.add(&alert.labels);
+            }
         }
-        let is_complete = !names.is_empty();
-        names.extend(
-            shared
-                .engine()
-                .firing_groups()
-                .into_iter()
-                .filter_map(|group| group.host),
-        );
-        names.retain(|name| is_host(name));
-        Hosts { names, is_complete }
+        known.is_complete = !known.names.is_empty();
+
+        let engine = shared.engine();
+        for group in engine.firing_groups() {
+            for labels in engine.firing_labels(&group.id) {
+                known.add(&labels);
+            }
+            known.names.extend(group.host);
+        }
+        known.names.retain(|name| is_name(name));
+        known.others.retain(|name| is_name(name));
+        known
     }
 
-    /// A sentence if `host` is not among them.
+    fn add(&mut self, labels: &Labels) {
+        self.others.extend(FiringGroup::other_names(labels));
+    }
+
+    /// A sentence if nothing has this name, or if it is also that of a host.
     #[must_use]
-    pub(crate) fn warning(&self, host: &str) -> Option<String> {
-        if self.names.iter().any(|name| is_same(name, host)) {
-            return None;
+    pub(crate) fn warning(&self, wanted: &str) -> Option<String> {
+        let host = self.names.iter().find(|name| is_same(name, wanted));
+        let mut others = self.others.iter();
+        match (host, others.any(|name| name.eq_ignore_ascii_case(wanted))) {
+            (Some(host), true) => Some(format!(
+                "{wanted} names a backup, website or other thing, and also the host {host}. The alerts of both are held."
+            )),
+            (None, false) => Some(self.unknown(wanted)),
+            _ => None,
         }
+    }
+
+    fn unknown(&self, wanted: &str) -> String {
         let likeness = |name: &str| {
-            strsim::jaro_winkler(&short(name).to_lowercase(), &short(host).to_lowercase())
+            strsim::jaro_winkler(&short(name).to_lowercase(), &short(wanted).to_lowercase())
         };
-        let nearest = self
-            .names
-            .iter()
-            .max_by(|one, other| likeness(one).total_cmp(&likeness(other)));
-        Some(
-            match nearest.filter(|name| likeness(name) >= MIN_SIMILARITY) {
-                Some(name) => format!("No host is known as {host}. Did you mean {name}?"),
-                None if self.is_complete => {
-                    let some: Vec<&str> = self.names.iter().take(10).map(String::as_str).collect();
-                    format!(
-                        "No host is known as {host}. Known hosts include {}.",
-                        some.join(", ")
-                    )
-                }
-                None => format!(
-                    "The name {host} was not checked: the router has no list of hosts from Prometheus."
-                ),
-            },
-        )
+        let all = self.others.iter().chain(&self.names);
+        let nearest = all.max_by(|one, other| likeness(one).total_cmp(&likeness(other)));
+
+        let unknown = format!("Nothing is known as {wanted}, so this may hold no alert.");
+        match nearest.filter(|name| likeness(name) >= MIN_SIMILARITY) {
+            Some(name) => format!("{unknown} Did you mean {name}?"),
+            None if self.is_complete => {
+                let some: Vec<&str> = self.names.iter().take(10).map(String::as_str).collect();
+                format!("{unknown} Known hosts include {}.", some.join(", "))
+            }
+            None => format!(
+                "The name {wanted} was not checked: the router has no list of hosts from Prometheus."
+            ),
+        }
     }
 }
 
@@ -86,6 +114,9 @@ mod tests {
     fn a_typing_error_gets_the_nearest_name() {
         let hosts = Hosts {
             names: ["odin.home.arpa", "pi-2"].map(String::from).into(),
+            others: ["wiki.example.org", "odin.home.arpa"]
+                .map(String::from)
+                .into(),
             is_complete: true,
         };
         assert_eq!(
@@ -94,11 +125,24 @@ mod tests {
         );
         assert_eq!(
             hosts.warning("oddin").unwrap(),
-            "No host is known as oddin. Did you mean odin.home.arpa?"
+            "Nothing is known as oddin, so this may hold no alert. Did you mean odin.home.arpa?"
         );
         assert_eq!(
             hosts.warning("pi").unwrap(),
-            "No host is known as pi. Did you mean pi-2?"
+            "Nothing is known as pi, so this may hold no alert. Did you mean pi-2?"
+        );
+        assert_eq!(hosts.warning("wiki.example.org"), None);
+        assert!(
+            hosts
+                .warning("wiki")
+                .unwrap()
+                .ends_with("mean wiki.example.org?")
+        );
+        assert!(
+            hosts
+                .warning("odin.home.arpa")
+                .unwrap()
+                .contains("also the host")
         );
         assert!(
             hosts

@@ -9,12 +9,12 @@ use std::time::Duration;
 
 use askama::Template;
 use gjallarhorn_daemon::access::redirect;
-use gjallarhorn_daemon::names::is_host;
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use gjallarhorn_text::duration::exact;
 
+use super::hosts::is_name;
 use crate::frame::is_from_wall;
 use crate::frame::notice::Notice;
 use crate::{Controls, answer_with_form};
@@ -81,7 +81,7 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
     let typed = head
         .query_decoded("host")
         .map(|host| host.trim().to_owned());
-    let is_typed_wrong = typed.as_ref().is_some_and(|host| !is_host(host));
+    let is_typed_wrong = typed.as_ref().is_some_and(|host| !is_name(host));
     let mut hosts: BTreeMap<String, Option<Timestamp>> = known
         .names
         .into_iter()
@@ -96,7 +96,7 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
             .maintenance(now)
             .map(|(host, until)| (host.to_owned(), Some(until))),
     );
-    hosts.retain(|host, _| is_host(host));
+    hosts.retain(|host, _| is_name(host));
     answer(
         200,
         &List {
@@ -123,12 +123,12 @@ fn parse(path: &str) -> Option<Wish> {
     let (host, minutes) = path
         .strip_prefix(PATH)?
         .strip_prefix('/')?
-        .split_once('/')?;
+        .rsplit_once('/')?;
     let minutes = minutes
         .parse()
         .ok()
         .filter(|minutes| *minutes == 0 || TIMES.contains(minutes))?;
-    is_host(host).then(|| Wish {
+    is_name(host).then(|| Wish {
         host: host.to_owned(),
         minutes,
     })

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_daemon::control::MAINTENANCE_PATH;
-use gjallarhorn_daemon::names::is_host;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::http::{Answer, Head, Route};
@@ -13,6 +12,7 @@ use serde::Deserialize as _;
 use serde::de::IntoDeserializer as _;
 use serde::de::value::{Error, StrDeserializer};
 
+use super::hosts::is_name;
 use crate::Controls;
 
 const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m. `time=0s` ends a maintenance, `7d` is the longest\n";
@@ -53,7 +53,7 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
         Ok(()) => Answer::text(
             200,
             format!(
-                "No messages about {host} for {}. If something is wrong then, you get one message.\n{warning}",
+                "{warning}No messages about {host} for {}. If something is wrong then, you get one message.\n",
                 head.query_decoded("time").unwrap_or_default()
             ),
         ),
@@ -62,7 +62,7 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
 }
 
 fn parse(head: &Head) -> Option<(String, Duration)> {
-    let host = head.query_decoded("host").filter(|host| is_host(host))?;
+    let host = head.query_decoded("host").filter(|host| is_name(host))?;
     let time = head.query_decoded("time")?;
     let text: StrDeserializer<'_, Error> = time.as_str().into_deserializer();
     Some((

@@ -2,8 +2,9 @@
 //! them.
 //!
 //! `actions` is behind the links of a message, and `silences` makes its silences in Alertmanager.
-//! `close` closes an unknown alert. `maintenance` is the page and `maintenance_command` the route
-//! that hold the messages about one of the `hosts`. The engine's `apply` decides what follows.
+//! `unsilence` ends one, and `close` closes an unknown alert. `maintenance` is the page and
+//! `maintenance_command` the route that hold the messages about one of the `hosts`, or about
+//! another thing. The engine's `apply` decides what follows.
 
 pub(crate) mod actions;
 pub(crate) mod close;
@@ -11,3 +12,4 @@ pub(crate) mod hosts;
 pub(crate) mod maintenance;
 pub(crate) mod maintenance_command;
 pub(crate) mod silences;
+pub(crate) mod unsilence;

@@ -66,7 +66,7 @@ pub(crate) async fn make(
     Ok(())
 }
 
-async fn in_time<T>(asking: impl Future<Output = Result<T>>) -> Result<T> {
+pub(super) async fn in_time<T>(asking: impl Future<Output = Result<T>>) -> Result<T> {
     let answer = tokio::time::timeout(DEADLINE, asking).await;
     answer.map_err(|_| anyhow!("Alertmanager does not answer"))?
 }

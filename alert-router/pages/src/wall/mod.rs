@@ -109,14 +109,9 @@ fn look(shared: &Shared, numbers: Numbers) -> View {
         }
     }
 
-    let maintenance = engine
-        .maintenance(now)
-        .map(|(host, until)| (host.to_owned(), until))
-        .collect();
     View {
         alerts,
         delivery,
-        maintenance,
         numbers: numbers.problem,
         tiles: numbers.tiles,
         now,

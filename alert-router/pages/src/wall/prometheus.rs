@@ -77,12 +77,8 @@ impl Prometheus {
         &self.api
     }
 
-    /// The numbers, at most [`FRESH`] old. Several viewers share one answer, and a failure, too.
-    pub(crate) async fn numbers(&self) -> Numbers {
-        self.everything().await.0
-    }
-
-    /// The same, and the further lines of the tiles.
+    /// The numbers and the further lines of the tiles, at most [`FRESH`] old. Several viewers share
+    /// one answer, and a failure, too.
     pub(crate) async fn everything(&self) -> (Numbers, Arc<Details>) {
         let mut last = self.last.lock().await;
         let alerts = self.alerts();

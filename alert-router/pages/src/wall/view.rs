@@ -4,7 +4,6 @@
 use std::cmp::Reverse;
 
 use askama::Template;
-use gjallarhorn_daemon::time::day_and_time;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
 use super::basics::COLUMNS;
@@ -15,7 +14,7 @@ use super::sheet::Sheet;
 use super::supply::Service;
 use super::tiles::{Details, Kind, State, Tile};
 use super::words::name as short;
-use crate::facts::muted::Listing;
+use crate::facts::muted::{Entry, Listing};
 use crate::facts::order;
 use crate::facts::problems::{Problem, facts_about, page_path, problems, without_mark};
 use crate::mute::close;
@@ -39,8 +38,6 @@ pub(crate) struct View {
     pub alerts: Vec<FiringGroup>,
     /// Why alerts may be missing, as sentences.
     pub delivery: Vec<String>,
-    /// The hosts that a person works on, and until when.
-    pub maintenance: Vec<(String, Timestamp)>,
     /// Why numbers may be missing, as a sentence.
     pub numbers: Option<String>,
     /// The tiles, the worst first.
@@ -56,8 +53,8 @@ struct Part {
     problems: Vec<Problem>,
     /// The line about all problems but the worst.
     others: String,
-    /// What is muted and not among the problems.
-    muted: Vec<String>,
+    /// All that mutes, and the alerts that wait and are not among the problems.
+    muted: Vec<Entry>,
     columns: Vec<Vec<Section>>,
     /// Power and internet.
     supply: Vec<Row>,
@@ -101,12 +98,13 @@ pub(super) fn render(
     let row = |tile: &Tile| Row::of(tile, details, reasons.short(&tile.alerts));
     let list = opened.and_then(|class| sections::list(class, &view.tiles, row));
     let (state, title) = title(&view, &supply, &problems, muted);
-    let without_card = muted.entries.iter().filter(|entry| !entry.is_open);
+    let entries = muted.entries.iter();
+    let listed = entries.filter(|entry| entry.undo.is_some() || !entry.is_open);
     Part {
         view,
         problems,
         others,
-        muted: without_card.map(|entry| entry.line.clone()).collect(),
+        muted: listed.cloned().collect(),
         columns,
         supply,
         sheet,
@@ -272,13 +270,16 @@ mod tests {
         let view = View {
             alerts: vec![foreign],
             delivery: Vec::new(),
-            maintenance: vec![("odin".into(), until)],
             numbers: None,
             tiles: Vec::new(),
             now: NOW,
         };
 
-        let page = render(view, &Details::default(), &Listing::default(), None);
+        let mut muted = Listing::default();
+        muted
+            .entries
+            .push(Entry::of_maintenance("odin", until, NOW));
+        let page = render(view, &Details::default(), &muted, None);
         assert!(
             page.contains("Runbook: https://example.org/pods<"),
             "{page}"

@@ -8,7 +8,7 @@ use gjallarhorn_daemon::control::overview::Overview;
 use gjallarhorn_daemon::ledger::episodes;
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::shared::Shared;
-use gjallarhorn_daemon::time::{ago, day_and_time, formatted};
+use gjallarhorn_daemon::time::{ago, formatted};
 use gjallarhorn_engine::{Labels, Report, Severity, Timestamp};
 
 use super::numbers::{NO_DATA, Numbers};
@@ -91,12 +91,6 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
     let (loud, quiet) = open_and_muted(&open, muted, now);
     gaps.extend(quiet);
     gaps.extend(in_prometheus);
-    for (host, until) in shared.engine().maintenance(now) {
-        gaps.push(format!(
-            "{host}: maintenance until {}",
-            day_and_time(&until, &now)
-        ));
-    }
     report.add("Open", &loud);
     report.add("Muted or unknown", &gaps);
     report.add(
@@ -118,14 +112,18 @@ fn open_and_muted(open: &[Problem], muted: Listing, now: Timestamp) -> (Vec<Stri
             facts_about(&problem.cause, &now)
         );
         let path = Some(page_path(&problem.cause));
+        // A silence or a 🔕 may cover only some of its alerts.
+        let is_listed = muted.entries.iter().any(|entry| entry.path == path);
         if problem.is_unknown() {
             quiet.push(text);
-        } else if muted.entries.iter().all(|entry| entry.path != path) {
+        } else if !is_listed || problem.cause.hold.is_none() {
             loud.push(text);
         }
     }
     loud.extend(muted.arriving_lines());
+    let has_undo = muted.entries.iter().any(|entry| entry.undo.is_some());
     quiet.extend(muted.entries.into_iter().map(|entry| entry.line));
+    quiet.extend(has_undo.then(|| "The status page has the Undo of each mute.".to_owned()));
     (loud, quiet)
 }
 

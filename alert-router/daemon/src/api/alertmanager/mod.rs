@@ -147,7 +147,7 @@ impl Alertmanagers {
         ))
     }
 
-    /// The alerts of those that answer, with all silences, and those of ours that hold.
+    /// The alerts of those that answer, with all silences, and those that hold.
     ///
     /// # Errors
     /// None answers.
@@ -247,6 +247,20 @@ impl Alertmanagers {
         Ok(own
             .map(|silence| (silence.id.clone(), silence.end()))
             .collect())
+    }
+
+    /// For each of these alerts, until when such a silence holds it.
+    ///
+    /// # Errors
+    /// No Alertmanager answers.
+    pub async fn silenced_until(&self, alerts: &[Labels]) -> Result<Vec<Option<Timestamp>>> {
+        let silences = self.silences().await?;
+        let until = |labels: &Labels| {
+            let alert = [Identity::of(labels)];
+            let own = silences.iter().filter(|silence| silence.is_own(&alert));
+            own.map(Listed::end).max()
+        };
+        Ok(alerts.iter().map(until).collect())
     }
 
     /// The silences of those Alertmanagers that answer.

@@ -1,5 +1,5 @@
-//! The silences that this router, or its partner, has made. Only Alertmanager keeps them, so they
-//! are known after a restart too.
+//! The silences that stand, and which of them this router or its partner has made. Only
+//! Alertmanager keeps them, so they are known after a restart too.
 
 use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
@@ -54,14 +54,18 @@ impl Matcher {
     }
 }
 
-/// One of our silences that holds.
+/// A silence that holds.
 #[derive(Debug)]
 pub struct Standing {
     /// Its id in Alertmanager.
     pub id: String,
     /// Its end.
     pub until: Timestamp,
+    /// Whether a router has made it. Only then is `id` safe in a path.
+    pub is_own: bool,
     labels: Labels,
+    /// Its matchers in the words of `amtool`.
+    matchers: String,
 }
 
 impl Standing {
@@ -72,6 +76,10 @@ impl Standing {
 
     /// `odin: ZfsPoolSuspended tank`. The texts of its alert may be gone.
     pub fn subject(&self) -> String {
+        if !self.is_own {
+            return printable(&self.matchers, 70);
+        }
+
         const UNTELLING: [&str; 7] = [
             "alertname",
             "instance",
@@ -111,13 +119,16 @@ impl Listed {
     }
 
     pub(super) fn standing(&self) -> Option<Standing> {
-        if !self.holds() {
+        if !self.holds() && self.status.state != "active" {
             return None;
         }
-        let exact = self.matchers.iter().filter(|one| !one.is_regex);
+        let exact = self.matchers.iter().filter(|one| one.operator() == "=");
+        let matcher = |one: &Matcher| [&one.name, one.operator(), &one.value].concat();
         Some(Standing {
             id: self.id.clone(),
             until: self.end(),
+            is_own: self.holds(),
+            matchers: Vec::from_iter(self.matchers.iter().map(matcher)).join(" "),
             labels: exact
                 .map(|one| (one.name.clone(), one.value.clone()))
                 .collect(),
@@ -126,20 +137,16 @@ impl Listed {
 
     /// Whether it holds, and was made here for one of these alerts. Its id is then safe in a path.
     pub(super) fn is_own(&self, alerts: &[Identity]) -> bool {
-        let is_id = self
-            .id
-            .bytes()
-            .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         let exact = self.exact_labels().map(|labels| Identity::of(&labels));
         self.holds()
-            && is_id
             && alerts
                 .iter()
                 .any(|alert| exact.as_ref() == Some(alert) || self.has_matchers_of(alert))
     }
 
     fn holds(&self) -> bool {
-        self.created_by == AUTHOR && self.status.state != "expired"
+        let is_of_id = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
+        self.id.bytes().all(is_of_id) && self.created_by == AUTHOR && self.status.state != "expired"
     }
 
     /// `None` if it leaves labels out, or a person has given it another kind of matcher.

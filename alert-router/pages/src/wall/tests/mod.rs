@@ -147,6 +147,7 @@ pub(crate) fn alert(number: usize, severity: Severity, line: &str) -> FiringGrou
         unknown_alerts: 0,
         cause: None,
         inhibited: false,
+        hold: None,
     }
 }
 
@@ -154,7 +155,6 @@ fn view(alerts: Vec<FiringGroup>, tiles: Vec<Tile>) -> View {
     View {
         alerts,
         delivery: Vec::new(),
-        maintenance: Vec::new(),
         numbers: None,
         tiles,
         now: NOW,
@@ -501,9 +501,9 @@ async fn the_queries_go_together_and_their_answer_is_shared_and_unknown_after_a_
     // The forecast is one more.
     let count = queries().len() + 1;
     let (prometheus, asked) = server(count, count).await;
-    let first = prometheus.numbers().await;
+    let first = prometheus.everything().await.0;
     assert_eq!((first.problem, first.tiles.len()), (None, 6));
-    prometheus.numbers().await;
+    prometheus.everything().await;
     assert_eq!(asked.load(Ordering::SeqCst), count);
 
     tokio::time::pause();
