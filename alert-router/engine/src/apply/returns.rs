@@ -41,6 +41,9 @@ impl QuietReturns {
             let subject = Subject::of(alert);
             let how = match effect {
                 Effect::Supersede(_) => Return::WithAnotherStart,
+                Effect::NewSubject(_) if context.policy.is_pair() && !history.knows(alert) => {
+                    Return::AfterPartner
+                }
                 Effect::NewSubject(_) => Return::WithNewSubject,
                 _ => Return::AfterEnd,
             };

@@ -22,6 +22,8 @@ pub(crate) enum Return {
     WithAnotherStart,
     /// It has not ended, and has got another disk or node.
     WithNewSubject,
+    /// The same, and the partner may have found and told that first.
+    AfterPartner,
 }
 
 impl Group {
@@ -101,8 +103,9 @@ impl Group {
         let covers = |muted: &MutedAlert| match how {
             Return::AfterEnd => muted.covers_returns && muted.subject.is_same(subject),
             Return::WithAnotherStart => muted.subject.is_same(subject),
-            // The partner may have found it first.
-            Return::WithNewSubject => muted.subject == subject,
+            // It may be the same list again, after a repair.
+            Return::WithNewSubject => false,
+            Return::AfterPartner => muted.subject == subject,
         };
         let mut is_covered = false;
         for mute in self.mutes_mut() {

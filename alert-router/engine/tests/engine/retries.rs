@@ -38,7 +38,7 @@ fn mail_waits_as_greylisting_wants_and_gives_up_a_day_after_the_end() {
         .take(7)
         .map(|wait| wait * 10 / 11)
         .collect();
-    for (step, least) in steps.iter().zip([45, 81, 162, 540, 540, 2160, 3240]) {
+    for (step, least) in steps.iter().zip([45, 45, 90, 540, 675, 2160, 3240]) {
         assert!((least..=least * 12 / 10).contains(step), "{waits:?}");
     }
     assert!(

@@ -69,6 +69,24 @@ fn a_disk_that_is_lost_after_a_repair_rings() {
 }
 
 #[test]
+fn a_mute_does_not_cover_a_disk_that_is_lost_after_a_repair() {
+    for (both, one) in [("sda sdb", "sda"), ("1 2", "1")] {
+        let mut muted_after_repair = World::new(policy());
+        turn_on(&mut muted_after_repair);
+        assert!(rings_for(&mut muted_after_repair, lost(both)));
+        assert!(!rings(&mut muted_after_repair, one));
+        react(&mut muted_after_repair, "m1", Reaction::Silence, None);
+
+        for mut world in [muted(lost(both)), muted_after_repair] {
+            assert!(!rings(&mut world, one));
+            assert_eq!(crate::reactions::muted(&world).len(), 1);
+            assert!(rings(&mut world, both));
+            assert_eq!(crate::reactions::muted(&world), [""; 0]);
+        }
+    }
+}
+
+#[test]
 fn a_list_that_only_shrinks_or_is_empty_for_a_while_rings_nothing() {
     for begin in [told, muted] {
         let mut world = begin(lost("sda sdb sdc"));

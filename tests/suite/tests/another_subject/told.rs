@@ -63,7 +63,7 @@ fn a_certificate_rings_once_for_all_nodes_and_their_reboots() -> Result<()> {
 
 #[test]
 #[ignore = "needs promtool"]
-fn another_drive_of_minio_rings_unless_it_was_told_or_is_back_at_once() -> Result<()> {
+fn another_drive_of_minio_rings_also_after_a_repair_unless_it_is_back_at_once() -> Result<()> {
     let series = r#"minio_cluster_drive_offline_total{job="minio",instance="nas:9000"}"#;
     let [none, one, two, three] =
         [0, 1, 2, 3].map(|lost| Page::from([(series.to_owned(), lost.to_string())]));
@@ -80,7 +80,12 @@ fn another_drive_of_minio_rings_unless_it_was_told_or_is_back_at_once() -> Resul
     let rings = rings("house/stores.yaml", &["MinioDriveOffline"], &phases)?;
     assert_rings(
         &rings,
-        &[(8, "1 drive"), (31, "2 drives"), (61, "3 drives")],
+        &[
+            (8, "1 drive"),
+            (31, "2 drives"),
+            (51, "2 drives"),
+            (61, "3 drives"),
+        ],
     );
     Ok(())
 }
