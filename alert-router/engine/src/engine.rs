@@ -404,8 +404,8 @@ impl Engine {
         reported
     }
 
-    /// The fingerprints of the `listed` alerts that fire here, and name a disk or node that is not
-    /// known here. Alertmanager sends no webhook about that.
+    /// The fingerprints of the `listed` alerts that fire here, and list other disks or nodes than
+    /// are known here. Alertmanager sends no webhook about that.
     pub fn with_new_subjects(&self, sender: &str, listed: &[Alert]) -> Vec<String> {
         let listed: BTreeMap<&str, &Alert> = listed
             .iter()

@@ -278,6 +278,7 @@ impl Group {
         for alert in &mut self.alerts {
             shift(&mut alert.received_at);
             shift(&mut alert.changed_at);
+            alert.maintenance_until.iter_mut().for_each(shift);
             if let Some(Returned::Often(last_message_at)) = &mut alert.returned {
                 shift(last_message_at);
             }

@@ -257,10 +257,11 @@ impl State {
                     .is_some_and(|targets| wanted.keys().all(|target| targets.contains_key(target)))
         };
         let held_until = |alert: &AlertRef| {
-            self.groups
-                .get(&alert.group)?
-                .maintenance_until
-                .filter(|until| *until > at)
+            let mut until = self.groups.get(&alert.group)?.maintenance_until;
+            if !self.maintenance.is_empty() {
+                until = until.max(self.firing(alert)?.maintenance_until);
+            }
+            until.filter(|until| *until > at)
         };
         let would_delay = |source: &AlertRef| {
             self.inhibitions.is_critical(alert) && held_until(source) > held_until(alert)

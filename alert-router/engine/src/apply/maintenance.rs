@@ -19,6 +19,23 @@ const MAX_HOSTS: usize = 256;
 /// stays down, its own alert takes over.
 const UNNAMED_HOLD: Duration = Duration::from_secs(30 * 60);
 
+/// Until when a person works on what a group is about.
+pub(super) struct Covered {
+    of_group: Option<Timestamp>,
+    /// For each alert that fires. All websites share a group, and one may be down already.
+    of_alerts: Vec<Option<Timestamp>>,
+}
+
+impl Group {
+    pub(super) fn set_maintenance(&mut self, covered: Covered) {
+        self.maintenance_until = covered.of_group;
+        let firing = self.alerts.iter_mut().filter(|alert| alert.firing);
+        for (alert, until) in firing.zip(covered.of_alerts) {
+            alert.maintenance_until = until;
+        }
+    }
+}
+
 impl State {
     /// Begins, changes or ends the maintenance of a host.
     pub(super) fn maintain(&mut self, context: &mut Context<'_>, host: &str, until: Timestamp) {
@@ -47,15 +64,22 @@ impl State {
         context.log.record(DecisionKind::Maintenance, reason);
         let mut changed = Vec::new();
         for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
-            let until = self.maintenance_until(group, context.policy, at);
-            if until != group.maintenance_until {
-                changed.push((id.clone(), until));
+            let maintenance = self.maintenance_of(group, context.policy, at);
+            let of_alerts = group.firing().map(|alert| &alert.maintenance_until);
+            if maintenance.of_group != group.maintenance_until
+                || of_alerts.ne(&maintenance.of_alerts)
+            {
+                changed.push((id.clone(), maintenance));
             }
         }
-        for (id, until) in &changed {
-            self.update_group(context.policy, id, |group| group.maintenance_until = *until);
+
+        let ids = Vec::from_iter(changed.iter().map(|(id, _)| id.clone()));
+        for (id, maintenance) in changed {
+            self.update_group(context.policy, &id, |group| {
+                group.set_maintenance(maintenance)
+            });
         }
-        for (id, _) in &changed {
+        for id in &ids {
             self.review_inhibited_by(context, id);
         }
     }
@@ -76,41 +100,47 @@ impl State {
         }
     }
 
-    /// Until when a person works on all hosts that a group is about. If that no longer holds, until
-    /// now.
-    pub(super) fn maintenance_until(
-        &self,
-        group: &Group,
-        policy: &Policy,
-        at: Timestamp,
-    ) -> Option<Timestamp> {
-        let of_host = |host: String| {
+    /// The maintenances that cover a group and its alerts. One that no longer does has ended now.
+    pub(super) fn maintenance_of(&self, group: &Group, policy: &Policy, at: Timestamp) -> Covered {
+        let or_ended = |until: Option<Timestamp>, known: Option<Timestamp>| {
+            until.or(known.map(|known| known.min(at)))
+        };
+
+        let (mut of_alerts, mut with_unnamed) = (Vec::new(), Vec::new());
+        for alert in group.firing() {
+            let may_be_planned =
+                !self.maintenance.is_empty() && !AlertKind::NeverPlanned.fits(&alert.labels);
+            let mut until = None;
+            if may_be_planned {
+                let of_hosts = self.maintenance_of_hosts(alert, at);
+                until = of_hosts.max(self.maintenance_of_thing(alert, at));
+            }
+            of_alerts.push(or_ended(until, alert.maintenance_until));
+
+            if may_be_planned && until.is_none() && follows_any_node(alert, policy) {
+                let last = self.maintenance.values().max().copied();
+                until = last.min(Some(alert.changed_at.after(UNNAMED_HOLD)));
+            }
+            with_unnamed.push(until.filter(|until| *until > at));
+        }
+
+        let of_all = with_unnamed.into_iter().min().flatten();
+        Covered {
+            of_group: or_ended(of_all, group.maintenance_until),
+            of_alerts,
+        }
+    }
+
+    /// Until when a person works on all hosts that an alert is about.
+    fn maintenance_of_hosts(&self, alert: &TrackedAlert, at: Timestamp) -> Option<Timestamp> {
+        let ends = nodes::of(alert).into_iter().map(|host| {
             let named = self
                 .maintenance
                 .iter()
-                .filter(|(name, until)| **until > at && is_same(name, &host));
-            named.map(|(_, until)| *until).max()
-        };
-        let of_alert = |alert: &TrackedAlert| match nodes::of(alert)
-            .into_iter()
-            .map(of_host)
-            .min()
-            .flatten()
-            .max(self.maintenance_of_thing(alert, at))
-        {
-            _ if AlertKind::NeverPlanned.fits(&alert.labels) => None,
-            None if follows_any_node(alert, policy) => {
-                let last = self.maintenance.values().max()?;
-                Some(alert.changed_at.after(UNNAMED_HOLD).min(*last)).filter(|until| *until > at)
-            }
-            until => until,
-        };
-        let until = if self.maintenance.is_empty() {
-            None
-        } else {
-            group.firing().map(of_alert).min().flatten()
-        };
-        until.or(group.maintenance_until.map(|until| until.min(at)))
+                .filter(|(name, _)| is_same(name, &host));
+            named.map(|(_, until)| *until).max().filter(|end| *end > at)
+        });
+        ends.min().flatten()
     }
 
     /// Until when a person works on the backup, website or other thing that an alert is about. The

@@ -221,7 +221,8 @@ impl State {
             self.record_ends(&group, &ended.iter().collect(), false);
         }
         if group.open {
-            group.maintenance_until = self.maintenance_until(&group, context.policy, at);
+            let maintenance = self.maintenance_of(&group, context.policy, at);
+            group.set_maintenance(maintenance);
         }
         let needs_review =
             group.review_at.is_some() || group.firing().any(|alert| alert.doubt().is_some());

@@ -50,7 +50,7 @@ pub(crate) fn of_alerts<'a>(
     let awaited = Vec::from_iter(awaited);
     let of_reminders = rules::of_reminders(group, now, policy)
         .max(rules::of_alertmanager(group, now))
-        .max(rules::of_maintenance(group, now));
+        .max(rules::of_maintenance(group.maintenance_until, now));
 
     let mut held = Vec::new();
     for alert in group.firing() {

@@ -136,14 +136,16 @@ pub(crate) fn of_infos(since: Timestamp, policy: &Policy) -> Hold {
     Hold::new(Reason::Infos, since.after(policy.info_every))
 }
 
-/// What holds a message with a sound that is otherwise due at `due_at`.
+/// What holds a message with a sound that is otherwise due at `due_at`. `maintenance_until` is
+/// that of all its new alerts.
 pub(crate) fn of_sound(
     group: &Group,
     severity: Severity,
+    maintenance_until: Option<Timestamp>,
     due_at: Timestamp,
     policy: &Policy,
 ) -> Option<Hold> {
-    let maintenance = of_maintenance(group, due_at);
+    let maintenance = of_maintenance(group.maintenance_until.max(maintenance_until), due_at);
     if severity == Severity::Critical {
         return maintenance;
     }
@@ -154,8 +156,8 @@ pub(crate) fn of_sound(
     maintenance.max(quiet_until.map(|until| Hold::new(Reason::QuietHours, until)))
 }
 
-pub(super) fn of_maintenance(group: &Group, at: Timestamp) -> Option<Hold> {
-    let until = group.maintenance_until.filter(|until| *until > at)?;
+pub(super) fn of_maintenance(until: Option<Timestamp>, at: Timestamp) -> Option<Hold> {
+    let until = until.filter(|until| *until > at)?;
     Some(Hold::new(Reason::Maintenance, until))
 }
 

@@ -44,6 +44,8 @@ pub(crate) struct Pending {
     pub(crate) send_separately: bool,
     /// What holds its alerts longest. That may be over.
     pub(crate) hold: Option<Hold>,
+    /// Until when a person works on all that it is about, while other alerts of its group fire.
+    pub(super) maintenance_until: Option<Timestamp>,
     /// Why a fallback is sent it.
     pub(crate) unaccepted: Option<Unaccepted>,
     /// The new message that is sent only after this edit: when it is due, and its priority.
@@ -80,6 +82,7 @@ impl Pending {
             failures: 0,
             send_separately: false,
             hold: None,
+            maintenance_until: None,
             unaccepted: None,
             followed_by: None,
         }
@@ -204,7 +207,13 @@ fn hold(pending: Pending, group: &Group, policy: &Policy) -> Pending {
         return pending;
     }
     let due_at = pending.since.max(pending.ready_at);
-    let hold = rules::of_sound(group, pending.severity, due_at, policy);
+    let hold = rules::of_sound(
+        group,
+        pending.severity,
+        pending.maintenance_until,
+        due_at,
+        policy,
+    );
     pending.held_by(hold)
 }
 
@@ -335,6 +344,12 @@ fn new_message(
     let severity = group.severity();
     let announced = delivery.announced_revision;
     let news = news(group, announced);
+    // It stands in for a reminder that is due, and that must not wait for the work on another
+    // alert.
+    let is_reminder_due = group.reminder_revision > announced;
+    let maintenances = news.iter().map(|alert| alert.maintenance_until);
+    let maintenance_until = maintenances.min().flatten().filter(|_| !is_reminder_due);
+
     if Some(severity) > delivery.sent_severity {
         let kind = if main_message {
             Kind::Firing
@@ -343,11 +358,12 @@ fn new_message(
         };
         return Some(Pending {
             main_message,
+            maintenance_until,
             ..about(kind, severity, group, &news, policy)
         });
     }
     // A reminder stays due until a message with a sound has followed it.
-    let reminder = if group.reminder_revision > announced {
+    let reminder = if is_reminder_due {
         let since = group.reminded_at.unwrap_or(group.changed_at);
         Some(Pending::new(Kind::Reminder, severity, since))
     } else {
@@ -381,6 +397,7 @@ fn new_message(
     };
     message.map(|message| Pending {
         main_message,
+        maintenance_until,
         ..message
     })
 }

@@ -80,6 +80,9 @@ pub(crate) struct TrackedAlert {
     pub(crate) was_listed: bool,
     #[serde(default, skip_serializing_if = "Cause::is_none")]
     pub(crate) cause: Cause,
+    /// The end of the maintenance of its own host, website or backup.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) maintenance_until: Option<Timestamp>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) certainty: Option<Box<Certainty>>,
 }
@@ -114,6 +117,7 @@ impl TrackedAlert {
             absent: false,
             was_listed: false,
             cause: Cause::None,
+            maintenance_until: None,
             certainty: None,
         };
         tracked.update(alert);

@@ -1,11 +1,12 @@
-//! Each hold has its reason and its end, all readers give the same, and the alert rings at that end.
+//! Each hold has its reason and its end, all readers give the same, and the alert rings at that
+//! end.
 
 use std::collections::BTreeMap;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Engine, FiringGroup, Held, InhibitRule, Matcher, Next, Outcome, Policy,
-    QuietHours, Reaction, Suppression, Timestamp, Why,
+    Alert, DecisionKind, Engine, FiringGroup, Held, InhibitRule, Kind, Matcher, Next, Outcome,
+    Policy, QuietHours, Reaction, Suppression, Timestamp, Why,
 };
 
 use crate::reactions::{open, react, turn_on};
@@ -340,4 +341,43 @@ fn an_alert_that_nothing_holds_names_the_target_that_has_not_taken_it() {
     assert_held(&world, NAME, Why::Delivery, text);
     let until = hold(&world, NAME).until;
     assert_eq!(Some(rings_at(&mut world, NAME)), until);
+}
+
+#[test]
+fn a_maintenance_holds_its_alert_beside_another_and_not_the_reminder_of_that() {
+    let on = |host: &str| {
+        let mut alert = critical(host);
+        alert.labels.insert("instance".to_owned(), host.to_owned());
+        alert
+    };
+    let begin = || {
+        let mut world = World::new(house());
+        world.receive(hook("g", &[on("a")])).deliver_all(&discord());
+        world.apply(&Event::Maintenance {
+            host: "b".to_owned(),
+            until: Timestamp::from_secs(START.secs() + 6 * 3600),
+        });
+        world.deliver_all(&discord());
+        world.wait(MINUTE).receive(hook("g", &[on("a"), on("b")]));
+        assert_eq!(world.deliver_all(&discord()), [Kind::Edit]);
+        world
+    };
+
+    let mut world = begin();
+    assert_held(
+        &world,
+        "ZfsPoolDegraded a",
+        Why::Maintenance,
+        "maintenance until 08:10",
+    );
+    let until = hold(&world, "ZfsPoolDegraded a").until;
+    assert_eq!(Some(rings_at(&mut world, "ZfsPoolDegraded a")), until);
+
+    let mut world = begin();
+    world.wait(4 * HOUR).receive(hook("g", &[on("a"), on("b")]));
+    assert_eq!(world.deliver_next(&discord()).kind, Kind::Joined);
+
+    let mut world = begin();
+    world.receive(hook("g", &[on("a"), on("b"), on("c")]));
+    assert_eq!(world.deliver_next(&discord()).kind, Kind::Joined);
 }
