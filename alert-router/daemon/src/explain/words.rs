@@ -51,6 +51,7 @@ mod tests {
             ("wiki", true),
             ("pi-1", false),
             ("pi", false),
+            ("änk", false),
             ("pi-10 usb", false),
             ("%", false),
             ("", false),

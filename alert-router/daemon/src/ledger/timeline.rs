@@ -246,7 +246,7 @@ impl Episodes {
         let sql = format!(
             "SELECT at_ms, CASE what WHEN 'Unknown' THEN 'no data, so it is unknown'
                                      WHEN 'KnownAgain' THEN 'data is back'
-                                     WHEN 'DeadLetter' THEN 'gave up on ' || target || ': ' || reason
+                                     WHEN 'DeadLetter' THEN target || ': given up, ' || reason
                                      WHEN 'Unrouted' THEN 'not sent: ' || reason
                                      WHEN 'Held' THEN ?4 || reason
                                      WHEN 'Inhibited' THEN ?4 || reason ELSE reason END
