@@ -3,7 +3,7 @@
 # Which alerts explain which others, in Alertmanager's format. The router has these rules built in: it does not announce an alert by
 # itself while one that explains it fires, and lists it in the message of that one. Without the router, put them into alertmanager.yml.
 #
-# Only the router knows `__node__` and `__start__` (docs/muting.md). In Alertmanager a rule with `__node__!=""` does nothing, and
+# Only the router knows `__node__` and `__start__` (docs/holds.md). In Alertmanager a rule with `__node__!=""` does nothing, and
 # `__start__` is always equal. When a cause has ended, what it explained has 90 seconds to end too. It has ten minutes if the rule has
 # `__start__`, or `__node__` in its source. `__node__=~".*"` is there for that alone.
 inhibit_rules:
