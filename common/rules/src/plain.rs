@@ -38,7 +38,7 @@ pub fn rule_file(
     if groups.is_empty() {
         return Ok(None);
     }
-    let header = "# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/plain-rules.md says what the default rules do better.\n";
+    let header = "# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.\n";
     File { groups }.text(header, catalogue).map(Some)
 }
 

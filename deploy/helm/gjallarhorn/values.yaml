@@ -10,7 +10,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Alerts and runbooks name commands for this installation: docs/kubernetes-commands.md in the sources. false: those of the Debian packages.
+# Alerts and runbooks name commands for this installation: docs/kubernetes.md#commands-with-the-chart in the sources. false: those of the Debian packages.
 chartCommands: true
 
 # Metrics about each node: ZFS pools, Raspberry Pi, host settings.

@@ -1,4 +1,4 @@
-# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/plain-rules.md says what the default rules do better.
+# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.
 groups:
 - name: gjallarhorn-plain-watching
   rules:

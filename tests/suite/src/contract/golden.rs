@@ -1,4 +1,4 @@
-//! Files in which a test records what real programs did, such as `docs/kubernetes-permissions.md`.
+//! Files in which a test records what real programs did, such as `docs/kubernetes.md`.
 //! They need root, so `cargo xtask generate` does not write them.
 
 use std::path::Path;

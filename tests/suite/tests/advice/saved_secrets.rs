@@ -74,7 +74,7 @@ fn the_tokens_of_a_cluster_are_saved_outside_git_and_only_once() -> Result<()> {
     server.shell(&format!("kubectl apply -f '{}'", rights.display()))?;
     let mut faults = String::new();
     for (page, word) in [
-        ("docs/kubernetes-commands.md", "get secret token"),
+        ("docs/kubernetes.md", "get secret token"),
         ("docs/backup/kubernetes.md", "kubectl config"),
     ] {
         server.shell("rm -rf reader")?;

@@ -81,10 +81,10 @@ fn the_commands_work_as_written() -> Result<()> {
         documented("### Helm", &phone)?
     ))?;
     wait_for_targets(&node)?;
-    let page = tree::read(&checkout().join("docs/kubernetes-commands.md"))?;
+    let page = tree::read(&checkout().join("docs/kubernetes.md"))?;
     run(
         &node,
-        &section(&page, "## A maintenance from a script")
+        &section(&page, "### A maintenance from a script")
             .context("no command")?
             .concat(),
     )?;

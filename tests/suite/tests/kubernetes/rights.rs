@@ -1,5 +1,5 @@
-//! Each role's pod with one permission less says what it lacks. `docs/kubernetes-permissions.md`
-//! has the messages.
+//! Each role's pod with one permission less says what it lacks. `docs/kubernetes.md` has the
+//! messages.
 
 use std::fmt::Write as _;
 
@@ -202,6 +202,9 @@ fn error_of(line: &str) -> String {
         .replace("\\\"", "\"")
 }
 
+/// The head of the table with which docs/kubernetes.md ends.
+const TABLE: &str = "| role | without | message |\n|---|---|---|\n";
+
 #[test]
 #[ignore = "needs root and a Kubernetes node"]
 fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
@@ -212,11 +215,9 @@ fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
         "kubectl apply --server-side -f '{}/backups'",
         provide("manifests.sh", &[])?
     ))?;
-    let mut page = String::from(
-        "# Pods without a permission\n\nWhat the pods of the Helm chart log if one of their permissions is missing.\n\n\
-         <!-- Written by the test `kubernetes::rights` with GJALLARHORN_GOLDEN=write. -->\n\n\
-         | role | without | message |\n|---|---|---|\n",
-    );
+    let stored = super::page()?;
+    let (text, _) = stored.split_once(TABLE).context("the page has no table")?;
+    let mut page = format!("{text}{TABLE}");
     for case in CASES {
         writeln!(
             page,
@@ -227,12 +228,7 @@ fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
         )?;
     }
     let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
-    let difference = golden::compare(
-        &checkout().join("docs"),
-        "kubernetes-permissions.md",
-        &page,
-        write,
-    )?;
+    let difference = golden::compare(&checkout().join("docs"), "kubernetes.md", &page, write)?;
     assert_eq!(difference, None, "{page}");
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! The troubles of `docs/troubles.md`, each from its cause to the phone. Only `make prove` runs
+//! The troubles of `docs/answer.md`, each from its cause to the phone. Only `make prove` runs
 //! them.
 
 mod cluster;
