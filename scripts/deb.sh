@@ -61,6 +61,17 @@ generated() { # PACKAGE
   "${program[@]}" completions fish | install -D -m 644 /dev/stdin "$tree/usr/share/fish/vendor_completions.d/$1.fish"
 }
 
+# A link to a file that is not shipped becomes its text, and the path of that file in the sources.
+name_sources() { # FOLDER
+  local page link file path
+  while IFS=: read -r page link; do
+    file=${page%/*}/${link%%#*}
+    [ ! -e "$1/$file" ] || continue
+    path=$(realpath -ms --relative-to="$1" "$1/$file")
+    sed -zEi "s|\[([^][]*)\]\($link\)|\1 (\`$path\` in the sources)|g" "$1/$page"
+  done < <(cd "$1" && grep -rHoP --include='*.md' '\]\(\K[\w./-]+(#[\w-]+)?(?=\))' . | sort -u)
+}
+
 documents() { # PACKAGE
   local file date
   date=$(LC_ALL=C date -uRd "@$SOURCE_DATE_EPOCH")
@@ -70,6 +81,7 @@ documents() { # PACKAGE
     printf 'These results of tests are in the sources of Gjallarhorn, in %s.\n' "$file" |
       install -D -m 644 /dev/stdin "$tree/usr/share/doc/$1/$file"
   done
+  name_sources "$tree/usr/share/doc/$1"
   {
     printf 'Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/\nUpstream-Name: gjallarhorn\n\n'
     printf 'Files: *\nCopyright: The Gjallarhorn contributors\nLicense: MIT or Apache-2.0\n'

@@ -1,6 +1,8 @@
-//! The Debian packages keep every file that those of the last release had.
+//! The Debian packages keep every file that those of the last release had, and their manual is
+//! whole.
 
 use gjallarhorn_rig::debian::TIMEOUT;
+use gjallarhorn_suite::house::links;
 
 use super::*;
 
@@ -48,4 +50,21 @@ pub(super) fn list(packages: &[PathBuf]) -> Result<Lines> {
 fn no_file_of_the_last_release_is_missing() -> Result<()> {
     let now = list(&pack(&programs()?, &checkout(), temporary()?.path())?)?;
     ensure_kept(LAST_RELEASE, "packages.txt", &now)
+}
+
+#[test]
+#[ignore = "needs dpkg-deb"]
+fn the_packaged_manual_has_no_dead_link() -> Result<()> {
+    let (dist, root) = (temporary()?, temporary()?);
+    for package in pack(&programs()?, &checkout(), dist.path())? {
+        let unpack = Program::new("dpkg-deb", "dpkg-deb").arg("--extract");
+        unpack.arg(package).arg(root.path()).run(TIMEOUT)?;
+    }
+    let manuals = root.path().join("usr/share/doc");
+    assert_eq!(links::broken(&manuals)?, [""; 0]);
+
+    let page = tree::read(&manuals.join("gjallarhorn-router/docs/router.md"))?;
+    assert!(page.contains("(`schemas/status.schema.json` in the sources)"));
+    assert!(page.contains("](holds.md)"));
+    Ok(())
 }
