@@ -21,9 +21,8 @@ const EXCEPTIONS: [&str; 6] = [
     "install/src/setup/host/alertmanager.rs: AlertmanagerNotSending",
     "install/src/setup/host/alertmanager.rs: RouterDown",
     "install/src/setup/host/router_down.rs: RouterDown",
-    // Examples for a person.
+    // An example for a person.
     "install/src/alerts/file.rs: PiHot",
-    "router/src/cli.rs: ZfsPoolDegraded",
 ];
 
 #[test]

@@ -48,7 +48,8 @@ impl Model {
             }
 
             // The list of all groups has the reason of one of its alerts.
-            if !is_told && !(hold.why == Why::Explained && hold.until.is_none()) {
+            let is_listed = hold.why == Why::Explained && hold.until.is_none();
+            if !is_told && !is_listed {
                 let mut same_group = holds.iter().filter(|other| other.0.id == group.id);
                 assert!(group.hold.is_some(), "{thing}: {hold:?}");
                 assert!(same_group.any(|other| other.2 == group.hold), "{group:?}");
