@@ -68,6 +68,8 @@ pub enum DecisionKind {
     Unreadable,
     /// Messages about a host are held back while a person works on it.
     Maintenance,
+    /// The maintenance that held a group ends before its planned time.
+    MaintenanceShortened,
     /// A person works on a group of alerts.
     Acknowledged,
     /// Alertmanager no longer sends the alerts of a group, or sends them again.

@@ -58,7 +58,7 @@ pub struct EpisodeFacts {
     pub severity: Option<Severity>,
     /// Whether it is no fault, but the notice of a maintenance.
     pub is_maintenance: bool,
-    /// When the fault began, by the sender's clock.
+    /// When its first alert fired, by the sender's clock.
     pub started_at: Timestamp,
     /// Whether it goes on, or how it ended.
     pub standing: Standing,

@@ -243,27 +243,27 @@ fn week(changes: Option<&[Change]>) -> Vec<String> {
     let Some(changes) = changes else {
         return vec!["Not known: the journal cannot be read".to_owned()];
     };
-    if changes.is_empty() {
-        return vec!["No alert began or ended".to_owned()];
-    }
 
     // Those that go on are listed as open.
     let line = |change: &Change| {
-        let (began, lasted) = (span(change.age_seconds), span(change.lasted_seconds?));
+        let (age, lasted) = (span(change.age_seconds), span(change.lasted_seconds?));
         let (text, end) = (&change.text, change.standing.replace('_', " "));
-        Some(format!("{began} ago: {text} ({end} after {lasted})"))
+        Some(format!("{age} ago: {text} ({end} after {lasted})"))
     };
     let mut lines: Vec<String> = changes.iter().filter_map(line).collect();
-    let open = changes.len() - lines.len();
+    let is_alert = |change: &&Change| change.severity.as_deref() != Some("maintenance");
+    let alerts = changes.iter().filter(is_alert);
+    let open = alerts.filter(|one| one.lasted_seconds.is_none()).count();
     if lines.len() > MAX_LISTED {
         lines.truncate(MAX_LISTED);
         lines.push("and more in the history".to_owned());
     }
 
     match open {
+        0 if lines.is_empty() => lines.push("No alert fired or ended".to_owned()),
         0 => {}
-        1 => lines.insert(0, "1 alert began, and is still open".to_owned()),
-        _ => lines.insert(0, format!("{open} alerts began, and are still open")),
+        1 => lines.insert(0, "1 alert fired, and is still open".to_owned()),
+        _ => lines.insert(0, format!("{open} alerts fired, and are still open")),
     }
     lines
 }
@@ -271,6 +271,21 @@ fn week(changes: Option<&[Change]>) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_maintenance_is_not_counted_as_an_alert() {
+        let open = |severity: &str| Change {
+            text: "odin".into(),
+            hosts: Vec::new(),
+            severity: Some(severity.into()),
+            standing: "firing".into(),
+            age_seconds: 60,
+            lasted_seconds: None,
+        };
+        let both = [open("maintenance"), open("warning")];
+        assert_eq!(week(Some(&both)), ["1 alert fired, and is still open"]);
+        assert_eq!(week(Some(&both[..1])), ["No alert fired or ended"]);
+    }
 
     fn subject(kind: Kind, name: &str, verdict: Verdict, reason: &str) -> Subject {
         Subject {

@@ -140,7 +140,7 @@ impl Question {
         })
     }
 
-    /// The stories of the open episodes, or else of the last one; and how many are open.
+    /// The stories of the open episodes, or else of the last alert; and how many are open.
     async fn stories(
         &self,
         present: &Result<Present, String>,
@@ -163,10 +163,19 @@ impl Question {
         }
 
         let untold = open.len() - chosen.len();
-        let mut earlier = self.ended.len();
-        if let Some(last) = self.ended.first().filter(|_| chosen.is_empty()) {
+        let alerts = || self.ended.iter().filter(|one| !one.is_maintenance);
+        let mut earlier = alerts().count();
+
+        // A maintenance does not hide the alert that it has held.
+        let is_maintenance = |one: &Option<Episode>| one.as_ref().is_some_and(|e| e.is_maintenance);
+        if let Some(last) = alerts().next()
+            && untold == 0
+            && chosen.iter().all(|(episode, _)| is_maintenance(episode))
+        {
             chosen.push((Some(last.clone()), None));
             earlier -= 1;
+        } else if let Some(last) = self.ended.first().filter(|_| chosen.is_empty()) {
+            chosen.push((Some(last.clone()), None));
         }
 
         let mut parts = Vec::new();

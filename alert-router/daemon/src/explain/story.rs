@@ -8,9 +8,6 @@ use crate::ledger::episodes::{Episode, Episodes};
 use crate::ledger::timeline::Step;
 use crate::time::span;
 
-/// A shorter way from Prometheus to the router gets no line.
-const LATE_MS: i64 = 60_000;
-
 /// What the ledger has about an episode.
 #[derive(Debug)]
 pub struct Record {
@@ -22,6 +19,8 @@ pub struct Record {
     changes: Vec<Step>,
     /// Why it has waited or has not rung.
     silence: Option<String>,
+    /// Whether a target has taken a message about it.
+    is_told: bool,
     /// The webhooks that brought its alerts, as long as they are kept.
     pub webhooks: Vec<Vec<u8>>,
 }
@@ -34,10 +33,17 @@ impl Record {
     pub fn read(ledger: &Episodes, episode: Episode) -> Result<Record, LedgerError> {
         let mut steps = ledger.steps(&episode)?;
         steps.extend(ledger.messages(&episode)?);
+        steps.splice(..0, ledger.late_arrival(&episode)?);
+
+        let attempts = ledger.attempts(&episode)?;
+        let is_told = episode.first_rang_ms.is_some()
+            || attempts.iter().any(|one| one.outcome == Some(Ok(())))
+            || ledger.only_shown(&episode)?.is_some();
         Ok(Record {
             steps,
             changes: ledger.changes(&episode)?,
-            silence: ledger.silence(&episode)?,
+            silence: ledger.wait(&episode)?,
+            is_told,
             webhooks: ledger.webhooks(&episode)?,
             episode,
         })
@@ -86,9 +92,6 @@ impl Story<'_> {
         let heard_ms = episode.map(|episode| episode.heard_ms);
         let heard_ms = heard_ms.or(first_entry.map(|(at_ms, _)| *at_ms));
         let heard_ms = heard_ms.unwrap_or(started_ms);
-        if heard_ms.saturating_sub(started_ms) >= LATE_MS {
-            steps.push(Step::new(heard_ms, "reached the router"));
-        }
 
         // The engine has the texts of the alerts, and the ledger only their names.
         if let Some(live) = self.live {
@@ -113,9 +116,13 @@ impl Story<'_> {
     /// What holds it now; after its end, why it waited or never rang. A sentence.
     pub fn conclusion(&self) -> Option<String> {
         if let Some(live) = self.live.filter(|live| live.is_open) {
+            let is_recorded = |record: &Record| record.is_told || record.episode.is_maintenance;
             return Some(match &live.hold {
                 Some(hold) => format!("Held now: {}.", hold.text),
-                None => "Nothing holds it now.".to_owned(),
+                None if self.record.is_some_and(is_recorded) => "Nothing holds it now.".to_owned(),
+                // Each alert that is not told has a hold.
+                None => "Nothing holds it now. It was sent; the journal may be ten seconds behind."
+                    .to_owned(),
             });
         }
         let record = self.record.filter(|one| one.episode.ended_ms.is_some())?;

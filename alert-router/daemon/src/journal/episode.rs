@@ -58,7 +58,7 @@ pub struct Episode {
     pub severity: Option<Severity>,
     /// Whether it is no fault, but the notice of a maintenance.
     pub is_maintenance: bool,
-    /// When the fault began.
+    /// When its first alert fired.
     pub started_ms: i64,
     /// When the router heard of it.
     pub heard_ms: i64,

@@ -14,6 +14,7 @@ use gjallarhorn_engine::{
 use crate::journal::Entry;
 use crate::journal::entry::{AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow};
 use crate::journal::load::{StoredEvent, unpacked};
+use crate::names::PREVIEW;
 
 const RECEIVED: &str = "received";
 const REPORTED: &str = "reported";
@@ -26,6 +27,13 @@ pub(crate) const REPEATING_CONFIGURED: &str = "configured-3";
 pub(crate) const EDITING_CONFIGURED: &str = "configured-2";
 /// The same of a router that believed every end of an alert.
 pub(crate) const OLD_CONFIGURED: &str = "configured";
+
+/// Stands for the group in the decisions about the router itself, so that an index finds them.
+pub(crate) const ROUTER: &str = "router";
+/// The kind of the decision about a start.
+pub(crate) const STARTED: &str = "RouterStarted";
+/// The same about a configuration. It names the page of previews if that is the only target.
+pub(crate) const TARGETS: &str = "Configured";
 
 /// The rows that must be on the disk before the event is applied.
 pub(crate) fn event_rows(
@@ -101,6 +109,19 @@ pub(crate) fn ledger_rows(
     rows
 }
 
+/// The ledger's row about a start after event `seq`. No event tells a start from a reload.
+pub(crate) fn start_row(seq: u64, at: Timestamp) -> Entry {
+    Entry::Decision(DecisionRow {
+        seq,
+        n: u32::MAX,
+        at_ms: at.0,
+        what: STARTED.to_owned(),
+        group: ROUTER.to_owned(),
+        target: String::new(),
+        reason: "the router has started".to_owned(),
+    })
+}
+
 /// The ledger's row about the event itself.
 fn event_row(seq: u64, at: Timestamp, event: &Event) -> Option<Entry> {
     let at_ms = at.0;
@@ -122,6 +143,18 @@ fn event_row(seq: u64, at: Timestamp, event: &Event) -> Option<Entry> {
         Event::Unreadable {
             source, delivery, ..
         } => Some(inbox(seq, at_ms, source, delivery, false)),
+        Event::Configured { targets, .. } => {
+            let is_only_shown = targets.iter().all(|target| target.0 == PREVIEW);
+            Some(Entry::Decision(DecisionRow {
+                seq,
+                n: u32::MAX - 1,
+                at_ms,
+                what: TARGETS.to_owned(),
+                group: ROUTER.to_owned(),
+                target: if is_only_shown { PREVIEW } else { "" }.to_owned(),
+                reason: "the configuration was read".to_owned(),
+            }))
+        }
         Event::Started { notification } => Some(Entry::Started(attempt(seq, at_ms, notification))),
         Event::Answered { attempt, outcome } => Some(ended(attempt, outcome_words(outcome))),
         Event::Interrupted { attempt } => Some(ended(

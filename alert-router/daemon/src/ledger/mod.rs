@@ -5,6 +5,7 @@
 
 pub mod episodes;
 pub mod reader;
+mod silence;
 pub mod timeline;
 
 use std::collections::BTreeSet;
@@ -135,7 +136,7 @@ fn receipt(row: &Row<'_>) -> rusqlite::Result<Receipt> {
         .unwrap_or_else(|| "forgotten".into());
     let since = local(row.get(6)?);
     let words = format!(
-        "received {name} ({fingerprint}) from {source}, {state}, began {since}, delivery {delivery}"
+        "received {name} ({fingerprint}) from {source}, {state}, fired {since}, delivery {delivery}"
     );
     Ok(Receipt {
         group: row.get(2)?,

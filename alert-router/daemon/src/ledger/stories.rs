@@ -12,10 +12,12 @@ use tempfile::TempDir;
 
 use super::episodes::{Episode, Episodes, Filter};
 use crate::config::Config;
-use crate::explain::{Explanation, Question};
+use crate::control::present::Live;
+use crate::explain::{Explanation, Question, Record};
 use crate::journal::retention::Keep;
 use crate::journal::{Entry, Store, rows};
-use crate::time::rfc3339;
+use crate::names::PREVIEW;
+use crate::time::{formatted, rfc3339};
 
 const MINUTE: i64 = 60_000;
 const DAY: i64 = 24 * 60;
@@ -35,10 +37,21 @@ struct Story {
 
 impl Story {
     fn new() -> Story {
-        let policy = Policy {
+        Story::with(Policy {
             targets: BTreeMap::from([(phone(), Target::default())]),
             ..Policy::default()
-        };
+        })
+    }
+
+    fn with_relations() -> Story {
+        Story::with(Policy {
+            targets: BTreeMap::from([(phone(), Target::default())]),
+            inhibit_rules: crate::config::inhibit_rules(None).expect("are sound"),
+            ..Policy::default()
+        })
+    }
+
+    fn with(policy: Policy) -> Story {
         let mut story = Story {
             engine: Engine::new(policy),
             now: at(-DAY),
@@ -97,6 +110,28 @@ impl Story {
         self.apply(&Event::Clock);
     }
 
+    fn maintain(&mut self, minute: i64, until: i64) {
+        self.now = at(minute);
+        self.apply(&Event::Maintenance {
+            host: "odin".into(),
+            until: Timestamp(at(until)),
+        });
+    }
+
+    fn restart(&mut self, minute: i64) {
+        self.now = at(minute);
+        let row = rows::start_row(self.seq, Timestamp(self.now));
+        self.rows.push(row);
+        self.apply(&self.engine.event_for_policy());
+    }
+
+    /// What the history says about the delay of the last alert.
+    fn silence(&self) -> String {
+        let last = self.episodes().into_iter().rfind(|one| !one.is_maintenance);
+        let silence = self.ledger().silence(&last.expect("an alert"));
+        silence.expect("reads").unwrap_or_default()
+    }
+
     fn store(&self) -> Store {
         Store::open(self.directory.path()).expect("opens")
     }
@@ -145,6 +180,17 @@ impl Story {
         let minute = |at_ms: i64| ((at_ms - at(0)) / MINUTE).min(999 * DAY);
         let troubles = self.ledger().troubles(0).expect("reads").into_iter();
         Vec::from_iter(troubles.map(|one| (one.host, minute(one.from_ms), minute(one.until_ms))))
+    }
+}
+
+fn clock(minute: i64) -> String {
+    formatted(at(minute), "%H:%M")
+}
+
+fn outage() -> Outcome {
+    Outcome::Retry {
+        after: None,
+        reason: "Discord 503".into(),
     }
 }
 
@@ -215,13 +261,9 @@ fn the_filter_of_a_host_does_not_take_a_longer_name() {
 
 #[test]
 fn an_outage_of_discord_is_one_line_before_the_delivery_and_the_end() {
-    let outage = Outcome::Retry {
-        after: None,
-        reason: "Discord 503".into(),
-    };
     let mut story = Story::new();
     story.hear(0, &fires(0, 0));
-    story.send_until(20, &outage);
+    story.send_until(20, &outage());
     let is_attempt = |row: &&Entry| matches!(row, Entry::Started(_));
     let failures = story.rows.iter().filter(is_attempt).count();
     assert_eq!(story.episodes()[0].first_rang_ms, None);
@@ -231,7 +273,7 @@ fn an_outage_of_discord_is_one_line_before_the_delivery_and_the_end() {
     story.deliver_until(40);
 
     let messages = story.messages();
-    let failed = format!("phone: new message, failed {failures} times until ");
+    let failed = format!("phone: new message, failed {failures} times, the last at ");
     assert!(
         failures > 20 && messages[0].starts_with(&failed),
         "{messages:?}"
@@ -247,7 +289,9 @@ fn an_outage_of_discord_is_one_line_before_the_delivery_and_the_end() {
     assert!((at(20)..at(22)).contains(&rang_ms));
 
     let told = story.explain("PoolLost").text;
-    let failed = told.lines().filter(|line| line.contains(" times until "));
+    let failed = told
+        .lines()
+        .filter(|line| line.contains(" times, the last "));
     assert_eq!(failed.count(), 1, "{told}");
     assert!(
         told.contains("It rang 2") && !told.contains("attempt"),
@@ -278,7 +322,7 @@ fn of_many_reminders_the_newest_and_the_end_stay() {
 }
 
 #[test]
-fn after_an_outage_of_the_router_the_times_are_those_of_the_fault() {
+fn after_an_outage_of_the_router_the_times_are_those_of_the_alert() {
     let mut story = Story::new();
     story.hear(3, &fires(0, 3));
     story.deliver_until(5);
@@ -535,4 +579,203 @@ fn an_alert_that_ends_in_a_maintenance_says_why_it_never_rang() {
     assert!(told.contains(&format!("It {why}.")), "{told}");
     let listed = story.ledger().text(&story.episodes()[1]).expect("reads");
     assert!(listed.contains(&why), "{listed}");
+}
+
+#[test]
+fn a_maintenance_neither_hides_the_alert_that_it_held_nor_counts_as_one() {
+    let mut story = Story::new();
+    story.maintain(0, 1);
+    story.tick(2);
+    story.deliver_until(3);
+    assert!(story.explain("odin").text.starts_with("odin: maintenance"));
+
+    story.maintain(4, 60);
+    story.hear(5, &fires(5, 5));
+    story.hear(10, &ends(5, 10));
+    assert!(story.explain("odin").text.contains("pool tank is lost"));
+
+    story.tick(61);
+    let told = story.explain("odin").text;
+    assert!(told.starts_with("Odin.lan:9100: pool tank"), "{told}");
+    assert!(
+        told.contains("held: maintenance") && !told.contains("Earlier"),
+        "{told}"
+    );
+}
+
+#[test]
+fn an_alert_that_is_told_after_its_end_is_not_said_to_have_never_rung() {
+    let mut story = Story::new();
+    story.hear(0, &fires(0, 0));
+    story.send_until(5, &outage());
+    story.hear(5, &ends(0, 5));
+    story.deliver_until(20);
+
+    let told = story.explain("odin").text;
+    assert!(
+        told.contains("It was told only after its end, at "),
+        "{told}"
+    );
+    assert!(
+        story
+            .silence()
+            .ends_with(": phone did not take the message")
+    );
+}
+
+#[test]
+fn a_late_arrival_has_the_reason_as_far_as_it_is_known() {
+    let stopped = format!("the router did not run until {}", clock(4));
+    let unknown = "Alertmanager had silenced it, or could not reach the router";
+    for (start, why) in [(-1, unknown), (4, &stopped)] {
+        let mut story = Story::new();
+        story.restart(start);
+        story.hear(4, &fires(0, 4));
+        story.deliver_until(5);
+
+        let line = format!("reached the router 4 min after it fired: {why}");
+        assert_eq!(story.silence(), line);
+        assert_eq!(story.explain("odin").text.matches(&line).count(), 1);
+    }
+}
+
+#[test]
+fn a_hold_that_ended_long_before_the_ring_is_not_the_whole_reason() {
+    let mut story = Story::new();
+    story.maintain(0, 3);
+    story.hear(1, &fires(1, 1));
+    story.restart(10);
+    story.deliver_until(11);
+    let silence = story.silence();
+    let why = format!(", and the router did not run until {}", clock(10));
+    assert!(silence.ends_with(&why), "{silence}");
+
+    // Only the first of these is tried during the outage.
+    let mut story = Story::new();
+    story.hear(0, &alert("thor", 0, "fault", 0));
+    story.maintain(0, 30);
+    story.hear(1, &fires(1, 1));
+    story.send_until(40, &outage());
+    story.deliver_until(50);
+    let silence = story.silence();
+    assert!(
+        silence.contains(", and phone took no messages until "),
+        "{silence}"
+    );
+}
+
+#[test]
+fn a_maintenance_that_is_cut_short_does_not_blame_its_planned_end() {
+    for (until, how) in [(10, "ended early"), (12, "shortened")] {
+        let mut story = Story::new();
+        story.maintain(0, 120);
+        story.hear(1, &fires(1, 1));
+        story.deliver_until(10);
+        story.maintain(10, until);
+        story.deliver_until(20);
+
+        let (silence, told) = (story.silence(), story.explain("tank").text);
+        let why = format!("late: a maintenance, which was cut short at {}", clock(10));
+        assert!(silence.ends_with(&why), "{silence}");
+        let line = format!("  the maintenance of odin was {how}\n");
+        assert!(told.contains(&line), "{told}");
+    }
+}
+
+fn of_pool(name: &str, mut alert: Value) -> Value {
+    alert["fingerprint"] = json!(name);
+    alert["labels"]["alertname"] = json!(name);
+    alert["labels"]["pool"] = json!("tank");
+    alert
+}
+
+#[test]
+fn a_cause_that_has_ended_is_in_the_past_tense() {
+    let mut story = Story::with_relations();
+    story.hear(0, &of_pool("ZfsPoolSuspended", fires(0, 0)));
+    story.deliver_until(1);
+    story.hear(1, &of_pool("ZfsDataErrors", fires(1, 1)));
+    story.deliver_until(5);
+    assert!(
+        story
+            .silence()
+            .starts_with("has not rung: another alert explains it")
+    );
+
+    story.hear(30, &of_pool("ZfsPoolSuspended", ends(0, 30)));
+    story.deliver_until(60);
+    let silence = story.silence();
+    assert!(
+        silence.ends_with(" late: another alert explained it"),
+        "{silence}"
+    );
+}
+
+#[test]
+fn a_hold_of_seconds_has_no_line() {
+    let mut story = Story::with_relations();
+    story.hear(0, &of_pool("ZfsDataErrors", fires(0, 0)));
+    assert!(story.explain("odin").text.contains("held: waits"));
+
+    story.deliver_until(1);
+    let told = story.explain("odin").text;
+    assert!(told.contains("rang on") && !told.contains("held"), "{told}");
+}
+
+#[test]
+fn the_preview_is_named_only_if_there_is_no_other_target() {
+    let preview = TargetName(PREVIEW.into());
+    for names in [vec![preview.clone()], vec![preview.clone(), phone()]] {
+        let is_alone = names.len() == 1;
+        let target = |name: &TargetName| Target {
+            silent: *name == preview,
+            ..Target::default()
+        };
+        let targets = names.iter().map(|name| (name.clone(), target(name)));
+        let mut story = Story::with(Policy {
+            targets: targets.collect(),
+            ..Policy::default()
+        });
+        story.hear(0, &fires(0, 0));
+        story.tick(1);
+        let Next::Notification(notification) = story.engine.next(&preview, Timestamp(at(1))) else {
+            panic!("is due");
+        };
+        let attempt = notification.attempt.clone();
+        let outcome = Outcome::Delivered {
+            remote_id: None,
+            link: None,
+        };
+        story.apply(&Event::Started { notification });
+        story.apply(&Event::Answered { attempt, outcome });
+
+        let told = story.explain("odin").text;
+        assert_eq!(told.contains("/preview"), is_alone, "{told}");
+    }
+}
+
+#[test]
+fn a_message_that_the_journal_lacks_so_far_is_said_to_be_sent() {
+    let mut story = Story::new();
+    story.hear(0, &fires(0, 0));
+    let record = |story: &Story| Record::read(&story.ledger(), story.episodes().remove(0));
+    let before = record(&story).expect("reads");
+    story.deliver_until(1);
+
+    let group = story.engine.firing_groups().remove(0);
+    let details = story.engine.details(&group.id).expect("is known");
+    let live = Live::of(&group.id, &details, Some(&group));
+    for (record, is_behind) in [(before, true), (record(&story).expect("reads"), false)] {
+        let told = crate::explain::Story {
+            record: Some(&record),
+            live: Some(&live),
+            pending_ms: None,
+        };
+        let conclusion = told.conclusion().expect("a sentence");
+        assert_eq!(
+            conclusion.contains("It was sent"),
+            is_behind,
+            "{conclusion}"
+        );
+    }
 }

@@ -3,29 +3,29 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use gjallarhorn_engine::{Kind, Severity, Standing};
-use rusqlite::{Connection, Row};
+use gjallarhorn_engine::{Kind, Standing};
+use rusqlite::{Connection, OptionalExtension as _, Row};
 
 use super::LedgerError;
 use super::episodes::{Episode, Episodes, time};
-use crate::journal::rows::words_for;
+use crate::journal::rows::{ROUTER, TARGETS, words_for};
 use crate::names::PREVIEW;
-use crate::time::{formatted, span};
+use crate::time::formatted;
 
 /// The newest attempts that are read for one episode: weeks of retries.
 const MAX_ATTEMPTS: usize = 5000;
 /// The most lines of each kind in a timeline. The newest stay.
 const MAX_LINES: usize = 30;
 /// The first decisions of an episode, which are searched for its alerts and for why it waited.
-const MAX_FIRST: usize = 1000;
-/// A shorter wait for the first ring is not worth a word.
-const WAIT_MS: i64 = 60_000;
+pub(super) const MAX_FIRST: usize = 1000;
+/// A hold that is over so soon gets no line.
+const BRIEF_MS: i64 = 15_000;
 
 /// Stands before the reason for which a message waits.
 const HELD: &str = "held: ";
 
 /// What becomes of a message without another target.
-const ONLY_SHOWN: &str = "shown only on the page /preview";
+pub(super) const ONLY_SHOWN: &str = "shown only on the page /preview";
 
 /// A line of a timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ pub struct Attempt {
     /// The name of the target.
     pub target: String,
     /// The kind of the last message, in words.
-    what: String,
+    pub(super) what: String,
     /// `None` until the target has answered. A failure has the last reason.
     pub outcome: Option<Result<(), String>>,
     /// How many attempts these are.
@@ -128,15 +128,19 @@ impl Attempt {
             Some(Ok(())) => String::new(),
             Some(Err(why)) if self.count == 1 => format!(", failed ({why})"),
             Some(Err(why)) => {
-                let is_same_day = formatted(self.at_ms, "%F") == formatted(self.last_ms, "%F");
-                let format = if is_same_day { "%H:%M" } else { "%-d %b %H:%M" };
-                let last = formatted(self.last_ms, format);
-                format!(", failed {} times until {last} ({why})", self.count)
+                let (count, last) = (self.count, later_time(self.at_ms, self.last_ms));
+                format!(", failed {count} times, the last at {last} ({why})")
             }
             None => ", no answer yet".into(),
         };
         format!("{}: {}{failure}", self.target, self.what)
     }
+}
+
+/// The time of `at_ms`, with its day if that is not the day of `known_ms`.
+pub(super) fn later_time(known_ms: i64, at_ms: i64) -> String {
+    let is_same_day = formatted(known_ms, "%F") == formatted(at_ms, "%F");
+    formatted(at_ms, if is_same_day { "%H:%M" } else { "%-d %b %H:%M" })
 }
 
 /// The attempts about a group from event `from` until before `until`, the oldest first. Failures
@@ -221,11 +225,9 @@ impl Episodes {
             steps.push(Step::new(attempt.at_ms, verb.to_owned() + &attempt.text()));
         }
 
-        if attempts.is_empty() {
-            let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
-            let all = self::attempts(&self.connection, &episode.group, episode.seq, until)?;
-            let shown = all.iter().find(|attempt| attempt.target == PREVIEW);
-            steps.extend(shown.map(|attempt| Step::new(attempt.at_ms, ONLY_SHOWN)));
+        if attempts.is_empty() && episode.first_rang_ms.is_none() {
+            let shown_ms = self.only_shown(episode)?;
+            steps.extend(shown_ms.map(|at_ms| Step::new(at_ms, ONLY_SHOWN)));
         }
 
         // The partner has sent it, or the attempt is older than the ledger.
@@ -240,6 +242,21 @@ impl Episodes {
         Ok(steps)
     }
 
+    /// When the page of previews showed an episode, if the router had no other target.
+    pub(crate) fn only_shown(&self, episode: &Episode) -> Result<Option<i64>, LedgerError> {
+        let sql = format!(
+            "SELECT at_ms FROM (SELECT * FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
+                                ORDER BY seq, n LIMIT {MAX_FIRST}) AS shown
+             WHERE what = 'Delivered' AND target = '{PREVIEW}' AND target = (
+                 SELECT target FROM decision WHERE grp = '{ROUTER}' AND what = '{TARGETS}'
+                 AND seq < shown.seq ORDER BY seq DESC LIMIT 1)"
+        );
+        let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
+        let mut statement = self.connection.prepare_cached(&sql)?;
+        let shown = statement.query_row((&episode.group, episode.seq, until), |row| row.get(0));
+        Ok(shown.optional()?)
+    }
+
     /// What held an episode, what people did about it, and when its data stayed away, the oldest
     /// first.
     pub fn steps(&self, episode: &Episode) -> Result<Vec<Step>, LedgerError> {
@@ -249,20 +266,39 @@ impl Episodes {
                                      WHEN 'DeadLetter' THEN target || ': given up, ' || reason
                                      WHEN 'Unrouted' THEN 'not sent: ' || reason
                                      WHEN 'Held' THEN ?4 || reason
-                                     WHEN 'Inhibited' THEN ?4 || reason ELSE reason END
+                                     WHEN 'Inhibited' THEN ?4 || reason ELSE reason END,
+                    what = 'Held'
              FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
              AND what IN ('Acknowledged', 'Suppressed', 'Unknown', 'KnownAgain', 'DeadLetter',
-                          'Unrouted', 'Held', 'Inhibited', 'NoLongerInhibited')
+                          'Unrouted', 'Held', 'Inhibited', 'NoLongerInhibited',
+                          'MaintenanceShortened')
              ORDER BY seq DESC, n DESC LIMIT {MAX_LINES}"
         );
         let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
         let mut statement = self.connection.prepare_cached(&sql)?;
-        let steps = statement.query_map((&episode.group, episode.seq, until, HELD), step)?;
-
-        let mut steps: Vec<Step> = steps.collect::<Result<_, _>>()?;
+        let rows = statement.query_map((&episode.group, episode.seq, until, HELD), |row| {
+            Ok((
+                Step::new(row.get(0)?, row.get::<_, String>(1)?),
+                row.get(2)?,
+            ))
+        })?;
+        let mut steps: Vec<(Step, bool)> = rows.collect::<Result<_, _>>()?;
         steps.reverse();
-        steps.dedup_by(|next, step| next.text == step.text);
-        Ok(steps)
+        steps.dedup_by(|(next, _), (step, _)| next.text == step.text);
+
+        // A hold lasts until the next one, a message about it, or the end.
+        let holds = steps.iter().filter(|(_, is_hold)| *is_hold);
+        let mut ends = Vec::from_iter(holds.map(|(step, _)| step.at_ms));
+        ends.extend(self.attempts(episode)?.iter().map(|one| one.at_ms));
+        ends.extend(episode.first_rang_ms.into_iter().chain(episode.ended_ms));
+        ends.extend(self.only_shown(episode)?);
+
+        let is_brief = |at_ms: i64| {
+            ends.iter()
+                .any(|end| (1..=BRIEF_MS).contains(&(end - at_ms)))
+        };
+        steps.retain(|(step, is_hold)| !(*is_hold && is_brief(step.at_ms)));
+        Ok(steps.into_iter().map(|(step, _)| step).collect())
     }
 
     /// The alerts that have joined an episode, and those that ended before it.
@@ -294,52 +330,6 @@ impl Episodes {
         Ok(steps)
     }
 
-    /// Why a person heard of an episode late or not at all, such as `never rang: quiet hours until
-    /// 07:00`. It names the hold that lasted longest. `None` if nothing held it for long.
-    pub fn silence(&self, episode: &Episode) -> Result<Option<String>, LedgerError> {
-        let waited_ms = episode
-            .first_rang_ms
-            .map(|at| at.saturating_sub(episode.heard_ms));
-        if episode.is_maintenance
-            || episode.severity == Some(Severity::Info)
-            || waited_ms.is_some_and(|waited_ms| waited_ms < WAIT_MS)
-        {
-            return Ok(None);
-        }
-
-        let sql = format!(
-            "SELECT at_ms, CASE WHEN what IN ('Held', 'Inhibited', 'Unrouted') THEN reason
-                                WHEN what = 'Delivered' THEN '{ONLY_SHOWN}'
-                                ELSE target || ' did not take the message' END
-             FROM (SELECT * FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
-                   ORDER BY seq, n LIMIT {MAX_FIRST})
-             WHERE at_ms < ?4 AND (what = 'Delivered' AND target = '{PREVIEW}' OR what IN
-                   ('Held', 'Inhibited', 'Unrouted', 'Postponed', 'Repeats', 'DeadLetter'))"
-        );
-        let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
-        let rang_ms = episode.first_rang_ms.unwrap_or(i64::MAX);
-        let mut statement = self.connection.prepare_cached(&sql)?;
-        let holds = statement.query_map((&episode.group, episode.seq, until, rang_ms), step)?;
-        let mut holds: Vec<Step> = holds.collect::<Result<_, _>>()?;
-        // That page shows a message even while it is held for the others.
-        if holds.iter().any(|hold| hold.text != ONLY_SHOWN) || episode.first_rang_ms.is_some() {
-            holds.retain(|hold| hold.text != ONLY_SHOWN);
-        }
-        holds.dedup_by(|next, hold| next.text == hold.text);
-
-        let end_ms = episode.first_rang_ms.or(episode.ended_ms);
-        let ends = holds.iter().skip(1).map(|next| next.at_ms);
-        let lasting = holds.iter().zip(ends.chain([end_ms.unwrap_or(i64::MAX)]));
-        let longest = lasting.max_by_key(|(hold, end_ms)| end_ms.saturating_sub(hold.at_ms));
-
-        let what = match (waited_ms, episode.ended_ms) {
-            (Some(waited_ms), _) => format!("rang {} late", span(waited_ms)),
-            (None, Some(_)) => "never rang".to_owned(),
-            (None, None) => "has not rung".to_owned(),
-        };
-        Ok(longest.map(|(hold, _)| format!("{what}: {}", hold.text)))
-    }
-
     /// An episode with its timeline, for a terminal.
     pub fn text(&self, episode: &Episode) -> Result<String, LedgerError> {
         let mut timeline = self.steps(episode)?;
@@ -356,11 +346,4 @@ impl Episodes {
         }
         Ok(text)
     }
-}
-
-fn step(row: &Row<'_>) -> rusqlite::Result<Step> {
-    Ok(Step {
-        at_ms: row.get(0)?,
-        text: row.get(1)?,
-    })
 }

@@ -14,6 +14,7 @@ use crate::config::{self, Config};
 use crate::journal::load::StoredRateLimit;
 use crate::journal::replay::Replay;
 use crate::journal::retention::Keep;
+use crate::journal::rows::start_row;
 use crate::journal::writer::Note;
 use crate::journal::{Entry, JournalError, StoredState, Writer};
 use crate::metrics::Metrics;
@@ -30,7 +31,7 @@ pub(crate) struct Restored {
     pub(crate) shared: Arc<Shared>,
     /// The number of the newest event.
     pub(crate) seq: u64,
-    /// Ledger rows of the replay; they may be on the disk already.
+    /// Ledger rows of the replay, which may be on the disk already, and of this start.
     pub(crate) rows: Vec<Entry>,
     /// Events to process first: about interrupted attempts, and about the targets of the
     /// configuration.
@@ -60,7 +61,9 @@ pub(crate) async fn restore(
     info!(events = stored.events.len(), "replaying the journal");
     let replay = Replay::of(policy, &stored);
     let opened = opened.map(|note| replay.noted(note));
-    let Replay { engine, rows, .. } = replay;
+    let Replay {
+        engine, mut rows, ..
+    } = replay;
     let mut first: Vec<_> = engine
         .in_flight()
         .into_iter()
@@ -78,6 +81,7 @@ pub(crate) async fn restore(
         .senders
         .keys()
         .for_each(|source| metrics.expect_sender(source));
+    rows.extend(opened.is_ok().then(|| start_row(seq, clock.now())));
     let shared = Shared::new(engine, clock, metrics);
     Ok(Restored {
         shared,

@@ -105,7 +105,7 @@ pub(super) fn add_to_timeline(
 ) {
     const MAX_NAMED: usize = 2;
     if keys.len() > MAX_NAMED {
-        let suffix = if suffix.is_empty() { " began" } else { suffix };
+        let suffix = if suffix.is_empty() { " fired" } else { suffix };
         return group.add_to_timeline(at, &format!("{} alerts{suffix}", keys.len()), max_entries);
     }
     for key in keys {

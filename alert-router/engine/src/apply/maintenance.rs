@@ -6,6 +6,7 @@ use gjallarhorn_text::host::is_same;
 
 use super::Context;
 use crate::decision::DecisionKind;
+use crate::hold::{self, Why};
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert, nodes};
 use crate::text::day_and_time;
@@ -24,6 +25,14 @@ pub(super) struct Covered {
     of_group: Option<Timestamp>,
     /// For each alert that fires. All websites share a group, and one may be down already.
     of_alerts: Vec<Option<Timestamp>>,
+}
+
+impl Covered {
+    fn is_shorter_than_that_of(&self, group: &Group) -> bool {
+        let mut alerts = group.firing().zip(&self.of_alerts);
+        self.of_group < group.maintenance_until
+            || alerts.any(|(alert, until)| *until < alert.maintenance_until)
+    }
 }
 
 impl Group {
@@ -66,6 +75,19 @@ impl State {
         for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
             let maintenance = self.maintenance_of(group, context.policy, at);
             let of_alerts = group.firing().map(|alert| &alert.maintenance_until);
+            if maintenance.is_shorter_than_that_of(group) {
+                let holds = hold::of_alerts(self, context.policy, group, at);
+                if holds.iter().any(|held| held.hold.why() == Why::Maintenance) {
+                    let how = if until > at {
+                        "shortened"
+                    } else {
+                        "ended early"
+                    };
+                    let reason = format!("the maintenance of {host} was {how}");
+                    let kind = DecisionKind::MaintenanceShortened;
+                    context.log.record(kind, reason).group(id);
+                }
+            }
             if maintenance.of_group != group.maintenance_until
                 || of_alerts.ne(&maintenance.of_alerts)
             {

@@ -86,6 +86,12 @@ fn quiet_hours_are_named_everywhere_and_also_without_the_router() {
     send(&router, "PoolWorn", "warning", "tank", "firing", 10);
 
     all_say(&router, &["odin", "tank"], "quiet_hours");
+    for shown in [router.command(&["status"]).1, router.ask("GET", "/", "").1] {
+        assert!(!shown.contains("Muted"), "{shown}");
+    }
+    let json = router.command(&["status", "--json"]).1;
+    let json: Value = serde_json::from_str(&json).expect("is JSON");
+    assert!(json["muted"][0].to_string().contains("(quiet hours until"));
     router.until("/history", "has not rung: quiet hours");
     let history = router.command(&["history", "--days", "9999"]).1;
     assert!(history.contains("(has not rung: quiet hours"), "{history}");
@@ -257,4 +263,11 @@ fn an_alert_that_a_route_drops_says_so() {
         code == Some(0) && text.contains("a route drops it"),
         "{text}"
     );
+}
+
+#[test]
+fn a_start_of_the_router_is_the_reason_for_a_late_arrival() {
+    let router = Router::with_token("");
+    send(&router, "PoolWorn", "warning", "tank", "firing", 10);
+    router.until("/history", "after it fired: the router did not run until ");
 }

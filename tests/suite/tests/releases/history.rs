@@ -116,7 +116,7 @@ fn ensure_starts_and_deliveries(state: &Path) -> Result<()> {
     let mut attempts = Episodes::open(state)?.attempts(unheard)?;
     attempts.retain(|attempt| attempt.target == "phone");
     let texts = Vec::from_iter(attempts.iter().map(|attempt| attempt.text()));
-    assert!(texts[0].contains(" times until "), "{texts:?}");
+    assert!(texts[0].contains(" times, the last at "), "{texts:?}");
     assert_eq!(texts[1..], ["phone: new message"]);
     let has_rung = all.each_ref().map(|one| one.first_rang_ms.is_some());
     assert_eq!(has_rung, [true, true, true, true, false]);
