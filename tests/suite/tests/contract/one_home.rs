@@ -15,7 +15,7 @@ use crate::home_cluster::{items, text};
 const OWN: [&str; 2] = ["Watchdog", "SenderSilent"];
 
 /// Files below `alert-router`, and the alerts that they name nevertheless.
-const EXCEPTIONS: [&str; 6] = [
+const EXCEPTIONS: [&str; 5] = [
     // The routes that `setup` writes into alertmanager.yml must be found again word for word.
     "install/src/check/routing.rs: RouterDown",
     "install/src/setup/host/alertmanager.rs: AlertmanagerNotSending",
