@@ -211,6 +211,10 @@ impl State {
         if let Some(state) = self.target_states.get_mut(&notification.attempt.target) {
             state.consecutive_failures = state.consecutive_failures.saturating_add(1);
             state.failure_reason = Some(reason.to_owned());
+            // What stopped it may have been repaired since.
+            if state.stop_reason.is_some() {
+                state.stop_reason.clone_from(&state.failure_reason);
+            }
             state.not_before = at.after(retry::target_wait(
                 state.consecutive_failures,
                 after,

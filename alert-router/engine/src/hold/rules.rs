@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::{Hold, NO_END, Reason};
 use crate::event::Suppression;
 use crate::policy::{Policy, Severity};
-use crate::state::certainty::UNKNOWN_AFTER;
+use crate::state::certainty::{END_ARRIVES, UNKNOWN_AFTER};
 use crate::state::history::STABLE_FOR;
 use crate::state::waiting::{Cause, Returned, Wait};
 use crate::state::{DeliveryState, Group, TargetState, TrackedAlert, nodes};
@@ -16,10 +16,7 @@ use crate::traits::AlertKind;
 pub(crate) const CAUSE_ARRIVES: Duration = Duration::from_secs(10);
 /// The same for a critical alert.
 const CAUSE_OF_CRITICAL_ARRIVES: Duration = Duration::from_secs(3);
-/// How long an alert may outlast its cause: Alertmanager reports an end within its
-/// `group_interval` of a minute.
-const AFTER_CAUSE: Duration = Duration::from_secs(90);
-/// The same after the fault of a node or a cluster. Pods take minutes, and rules look back.
+/// How long an alert may outlast the fault of a node or a cluster. Pods take minutes, and rules look back.
 const AFTER_CLUSTER: Duration = Duration::from_secs(10 * 60);
 /// How long after the start of a router an alert about its absence may go on. The rules about
 /// Alertmanager look back for up to 15 minutes.
@@ -47,7 +44,7 @@ impl Wait {
             Self::Arrived if alert.severity == Severity::Critical => CAUSE_OF_CRITICAL_ARRIVES,
             Self::Arrived => CAUSE_ARRIVES,
             Self::BeforeNode => nodes::head_start(alert),
-            Self::CauseEnded => AFTER_CAUSE,
+            Self::CauseEnded => END_ARRIVES,
             Self::ClusterRecovered if AlertKind::SlowToEnd.fits(&alert.labels) => AFTER_CLUSTER * 2,
             Self::ClusterRecovered => AFTER_CLUSTER,
             Self::RouterBack => AFTER_START,
@@ -77,8 +74,15 @@ fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
 
     // If nothing confirms its end, it is announced as unknown.
     let reported_end = alert.end_reported_at().filter(|_| !alert.is_unknown());
-    let for_proof = reported_end.map(|at| Hold::new(Reason::MayBeOver, at.after(UNKNOWN_AFTER)));
-    for_cause.max(for_proof)
+    let for_proof = reported_end.map(|at| at.after(UNKNOWN_AFTER));
+    // One of our rules has the proof in the webhook about its end.
+    let lost = alert
+        .doubt()
+        .filter(|_| alert.is_lost() && !alert.is_grafanas_test());
+    let for_webhook = lost.map(|doubt| doubt.noticed_at.after(END_ARRIVES));
+
+    let until = for_proof.max(for_webhook);
+    for_cause.max(until.map(|until| Hold::new(Reason::MayBeOver, until)))
 }
 
 /// What holds an alert because of the way in which it has come back.

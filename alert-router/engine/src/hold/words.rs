@@ -22,7 +22,7 @@ impl Hold {
             (Reason::Unsent(target), time) => unsent(state, policy, target, time),
             (Reason::Refused, Some(time)) => format!("it was refused, the next try is at {time}"),
             (Reason::MayBeOver, None) => {
-                "its sender calls it over, so it rings only if it fires again".to_owned()
+                "it seems to be over, so it rings only if it fires again".to_owned()
             }
             (reason, Some(time)) => format!("{} until {time}", reason.words()),
             (reason, None) => reason.words().to_owned(),
@@ -74,7 +74,7 @@ impl Reason {
                 "the router has just started and it may end by itself, so it waits"
             }
             Self::Waits(Wait::ClusterSilent) => "waits for an alert about the cluster's hosts,",
-            Self::MayBeOver => "its sender calls it over, so it waits for a proof",
+            Self::MayBeOver => "it may be over, so it waits for a proof",
             Self::Returned(Returned::SameStart) => "may be a late copy of one that ended, waits",
             Self::Returned(Returned::Flapping) => "comes and goes, waits",
             Self::Returned(Returned::Often(_)) => "keeps returning, quiet",

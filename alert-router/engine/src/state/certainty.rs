@@ -13,6 +13,8 @@ use crate::time::Timestamp;
 
 /// After this much doubt an alert is unknown. A restart of an exporter or a host takes less.
 pub(crate) const UNKNOWN_AFTER: Duration = Duration::from_secs(5 * 60);
+/// Alertmanager reports an end within its `group_interval` of a minute.
+pub(crate) const END_ARRIVES: Duration = Duration::from_secs(90);
 
 /// What is known about an alert besides its status. Most alerts of other rule sets have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use super::certainty::{Certainty, Doubt, Ending, Reason, Scraped};
+use super::certainty::{Certainty, Doubt, END_ARRIVES, Ending, Reason, Scraped};
 use super::{Group, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::grafana;
@@ -66,6 +66,13 @@ impl TrackedAlert {
                 Some(doubt.noticed_at)
             }
             _ if self.firing => None,
+            // Alertmanager's API has shown the end before its webhook.
+            Some(doubt)
+                if doubt.reason == Reason::Lost
+                    && self.changed_at.since(doubt.noticed_at) <= END_ARRIVES =>
+            {
+                Some(doubt.noticed_at)
+            }
             _ => Some(self.changed_at),
         }
     }

@@ -67,7 +67,8 @@ fn come_and_go(world: &mut World, severity: &str, pool: &str) -> Alert {
 fn groups(engine: &Engine) -> BTreeMap<String, FiringGroup> {
     let named = engine.firing_groups().into_iter().map(|group| {
         let labels = engine.firing_labels(&group.id).remove(0);
-        (format!("{} {}", labels["alertname"], labels["pool"]), group)
+        let pool = labels.get("pool").map_or("", String::as_str);
+        (format!("{} {pool}", labels["alertname"]), group)
     });
     named.collect()
 }
@@ -380,4 +381,24 @@ fn a_maintenance_holds_its_alert_beside_another_and_not_the_reminder_of_that() {
     let mut world = begin();
     world.receive(hook("g", &[on("a"), on("b"), on("c")]));
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Joined);
+}
+
+#[test]
+fn a_stopped_target_is_named_with_its_last_failure() {
+    let mut world = World::new(house());
+    fire(&mut world, "Loose", "critical", "tank");
+    for outcome in [
+        Outcome::Gone {
+            reason: "no such URL".to_owned(),
+        },
+        Outcome::Retry {
+            after: None,
+            reason: "Discord 503".to_owned(),
+        },
+    ] {
+        let attempt = world.start(&discord()).unwrap();
+        world.answer(&attempt, outcome);
+        world.wait(2 * MINUTE);
+    }
+    assert!(hold(&world, "Loose tank").text.contains("(Discord 503)"));
 }

@@ -220,6 +220,7 @@ impl Lasting {
 
         let mut differences = Differences::default();
         let (mut back, mut missing, mut maybe_pending) = (Vec::new(), Vec::new(), Vec::new());
+        let mut held_back = Vec::new();
         for alert in &own {
             let key = alert.key.clone();
             match listed.get(key.fingerprint.as_str()) {
@@ -232,10 +233,13 @@ impl Lasting {
                 None if !alert.has_evidence && prometheus_started > Some(alert.starts_at) => {
                     maybe_pending.push(key)
                 }
+                // Its end comes only at the next `group_interval`, and it must not ring before.
+                None if alert.is_held && alert.has_evidence => held_back.push(key),
                 None => missing.push(key),
             }
         }
         differences.gone = lasting(&mut self.gone, missing, now, GONE_AFTER);
+        differences.gone.extend(held_back);
         differences.gone.extend(lasting(
             &mut self.gone_after_restart,
             maybe_pending,

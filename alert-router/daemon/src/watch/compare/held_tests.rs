@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use gjallarhorn_engine::{
-    DeliveryId, InhibitRule, Limits, Matcher, Next, Outcome, Policy, Target, TargetName, parse,
+    DeliveryId, InhibitRule, Kind, Limits, Matcher, Next, Outcome, Policy, Target, TargetName,
+    parse,
 };
 use serde_json::{Value, json};
 
@@ -131,9 +132,30 @@ impl House {
         let senders = senders(&self.engine, &answer, self.now);
         let now = self.began + self.now.since(START);
         let differences = self.comparison.compare(now, &senders, &answer);
-        for webhook in differences.into_iter().flat_map(|one| one.unsent) {
-            self.fetches += 1;
-            self.receive(&webhook);
+        for Differences {
+            gone,
+            listed,
+            unsent,
+            ..
+        } in differences
+        {
+            let source = || DEFAULT_SENDER.to_owned();
+            for event in [
+                Event::Listed {
+                    source: source(),
+                    alerts: listed,
+                },
+                Event::Gone {
+                    source: source(),
+                    alerts: gone,
+                },
+            ] {
+                self.engine.apply_event(self.now, &event);
+            }
+            for webhook in unsent {
+                self.fetches += 1;
+                self.receive(&webhook);
+            }
         }
     }
 
@@ -146,7 +168,7 @@ impl House {
                     reason,
                 }
             } else {
-                if notification.announces() {
+                if notification.announces() || notification.kind == Kind::ResolvedLate {
                     let draft = self.engine.draft(&notification);
                     self.rang.push(draft.line().to_owned());
                 }
@@ -239,4 +261,36 @@ fn under_a_cause_only_a_changed_text_is_fetched_and_seldom() {
         house.pass(1);
     }
     assert_eq!(house.fetches, 12);
+}
+
+#[test]
+fn an_alert_that_ends_just_before_its_maintenance_ends_has_no_message() {
+    let mut house = House::new();
+    let until = START.after(Duration::from_secs(150));
+    let host = "odin".to_owned();
+    house
+        .engine
+        .apply_event(START, &Event::Maintenance { host, until });
+    house.fire("Watchdog", "none", "");
+    house.fire(
+        "Mains",
+        "critical",
+        "odin: power cut, the battery lasts 24 min",
+    );
+    house.pass(2);
+    house.rang.clear();
+
+    // The power is back, and Alertmanager waits for its `group_interval`.
+    let ended = house.alerts.remove("Mains").unwrap();
+    house.now = house.now.after(pause(&house.engine, house.now));
+    assert_eq!(until.since(house.now), BEFORE_RELEASE);
+    house.compare();
+    house.pass(1);
+
+    house.alerts.insert("Mains", ended);
+    house.end("Mains");
+    house.pass(10);
+    assert_eq!(house.rang, [""; 0]);
+    assert_eq!(house.engine.next(&phone(), house.now), Next::Idle);
+    assert_eq!(house.engine.firing_groups(), []);
 }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Engine, Timestamp};
+use gjallarhorn_engine::{Engine, Timestamp, Why};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tracing::{info, warn};
@@ -27,6 +27,9 @@ use crate::endpoint::{DEFAULT_SENDER, WebhookEndpoint};
 
 /// Between two comparisons.
 const INTERVAL: Duration = Duration::from_secs(60);
+/// One comparison is so long before the end of a hold, but not sooner than this after the last.
+const BEFORE_RELEASE: Duration = Duration::from_secs(2);
+const SHORTEST_INTERVAL: Duration = Duration::from_secs(10);
 /// A Watchdog alert that has not arrived for this long is read from the API.
 const WATCHDOG_LATE: Duration = Duration::from_secs(3 * 60);
 
@@ -39,7 +42,8 @@ pub(crate) fn start(
     tasks.spawn(async move {
         let (mut comparison, mut failed) = (Comparison::default(), false);
         loop {
-            tokio::time::sleep(INTERVAL).await;
+            let pause = pause(&endpoint.shared.engine(), endpoint.shared.clock.now());
+            tokio::time::sleep(pause).await;
             match alertmanagers.ask().await {
                 Ok(mut answer) => {
                     failed = false;
@@ -63,6 +67,24 @@ pub(crate) fn start(
             }
         }
     });
+}
+
+/// The time until the next comparison. A held alert must not ring if it has just ended.
+fn pause(engine: &Engine, now: Timestamp) -> Duration {
+    let holds = engine
+        .firing_groups()
+        .into_iter()
+        .filter_map(|group| group.hold);
+    let releases = holds
+        .filter(|hold| hold.why != Why::Delivery)
+        .filter_map(|hold| hold.until);
+    let pauses = releases.map(|until| until.since(now).saturating_sub(BEFORE_RELEASE));
+    let next = pauses.filter(|pause| *pause >= SHORTEST_INTERVAL).min();
+    match next {
+        // What is left after the usual interval would be too short for another comparison.
+        Some(next) if next < INTERVAL + SHORTEST_INTERVAL => next,
+        _ => INTERVAL,
+    }
 }
 
 /// What the engine knows of each sender. The default sender comes first, also if it has sent
