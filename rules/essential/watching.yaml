@@ -157,6 +157,11 @@ groups:
           unless on (instance, role) gjallarhorn_role_expected == 1
           # The exporter has missed it first, so a person has told it to forget the role.
           unless sum_over_time(gjallarhorn_role_expected[30m]) > sum_over_time(gjallarhorn_role_active[30m])
+          # Without a target, the backup role only looks at the datasets, and goes with the last pool.
+          unless (
+            max_over_time(gjallarhorn_role_active{role="backup"}[30m])
+            unless on (job, instance) max_over_time(backup_target_info[30m])
+          )
         )
         # What keeps it firing.
         or on (job, instance, role) (

@@ -104,3 +104,16 @@ tests:
       - expr: group by (instance, nodename) (ALERTS{alertname="HostnameChanged"})
         eval_time: 85m
         exp_samples: [{labels: '{instance="pi-1",nodename="pi-2"}', value: 1}]
+
+  - name: the backup role goes with the last pool, unless it had a target
+    interval: 1m
+    input_series:
+      - {series: 'gjallarhorn_build_info{job="gjallarhorn-exporter",instance="odin"}', values: 1x30}
+      - {series: 'gjallarhorn_role_active{job="gjallarhorn-exporter",instance="odin",role="backup"}', values: 1x5 stale}
+      - {series: 'gjallarhorn_build_info{job="gjallarhorn-exporter",instance="nas"}', values: 1x30}
+      - {series: 'gjallarhorn_role_active{job="gjallarhorn-exporter",instance="nas",role="backup"}', values: 1x5 stale}
+      - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="nas",target="photos"}', values: 1x5 stale}
+    promql_expr_test:
+      - expr: group by (instance) (ALERTS{alertname="RoleMissing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{instance="nas"}', value: 1}]
