@@ -148,9 +148,9 @@ fn a_person_silences_an_alert_for_a_week_and_undoes_it() -> Result<()> {
     let other = json!({"matchers": [matcher], "startsAt": now, "endsAt": end, "createdBy": "ada", "comment": "work"});
     ensure!(http::post(&api("silences"), &[], other.to_string().as_bytes())?.status == 200);
     ensure!(
-        press(&link, &page()?, "unsilence")?
-            .text()
-            .contains("somebody made in Alertmanager")
+        press(&link, &page()?, "unsilence")?.status == 303
+            && page()?.contains("amtool silence expire")
+            && !page()?.contains("Undo the silence")
     );
     assert_eq!(hours()?, [2]);
 

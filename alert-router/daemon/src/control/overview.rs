@@ -28,6 +28,9 @@ pub struct Overview {
     /// One line for each thing that is muted.
     #[serde(default)]
     pub muted: Vec<String>,
+    /// Those lines of `muted` that only repeat the `hold` of an open group.
+    #[serde(default)]
+    pub waiting: Vec<String>,
     /// One line for each alert that Alertmanager has, and has not sent yet.
     #[serde(default)]
     pub arriving: Vec<String>,

@@ -35,8 +35,13 @@ pub(crate) fn other_names(labels: &PackedLabels) -> Vec<String> {
     if let Some(target) = labels.get("target") {
         return with_server(target);
     }
-    if let Some(name) = labels.get("asset").or(labels.get("ups")) {
+    if let Some(name) = labels.get("asset") {
         return vec![name.to_owned()];
+    }
+    if let Some(ups) = labels.get("ups") {
+        // One on another host is `rack@nas:3493`.
+        let own_name = ups.split('@').next().unwrap_or(ups);
+        return distinct([own_name, without_port(ups), ups]);
     }
     let instance = labels.get("instance");
     if instance.is_none()
@@ -68,7 +73,12 @@ pub(crate) fn other_names(labels: &PackedLabels) -> Vec<String> {
 /// `wiki.example.org` for `wiki.example.org:8443/status`, and that name itself.
 fn with_server(name: &str) -> Vec<String> {
     let server = without_port(name.split(['/', '?']).next().unwrap_or(name));
-    let mut names = vec![server.to_owned(), name.to_owned()];
+    let page = name.split('?').next().unwrap_or(name);
+    distinct([server, page.trim_end_matches('/'), name])
+}
+
+fn distinct(names: [&str; 3]) -> Vec<String> {
+    let mut names = Vec::from(names.map(str::to_owned));
     names.dedup();
     names
 }

@@ -42,8 +42,8 @@ pub(super) async fn press(
                 !found.alerts.is_empty(),
                 "The alerts of this episode are no longer known. End the silence in Alertmanager"
             );
-            silences::end(alertmanagers, &found.labels()).await?;
-            if found.live.is_none() {
+            let is_free = silences::end(alertmanagers, &found.labels()).await?;
+            if !is_free || found.live.is_none() {
                 return Ok(());
             }
             Event::Suppressed {

@@ -10,16 +10,18 @@
 //!
 //! The form posts to the page's own URL, so the page never contains the signed link.
 //!
-//! `find` looks the episode up, `view` makes the HTML, and `buttons` does what is pressed.
+//! `find` looks the episode up, `silenced` its silences, `view` makes the HTML, and `buttons` does
+//! what is pressed.
 
 mod buttons;
 mod find;
+mod silenced;
 mod view;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::{ActionLinks, Timestamp};
+use gjallarhorn_engine::ActionLinks;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 pub(crate) use crate::facts::problems::ALERT_PATH as PATH;
@@ -35,6 +37,7 @@ use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
 use gjallarhorn_daemon::explain::{Story, pending_ms};
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::secrets::Secrets;
+use silenced::Silenced;
 use view::{Page, Rights};
 
 /// The end of the path of a graph.
@@ -206,8 +209,7 @@ impl AlertPages {
         let graph = graph
             .map(|alert| format!("{}{path}{GRAPH}?{query}alert={}", shared.prefix(), alert.id));
         let can_silence = self.alertmanagers.is_some() && !found.is_own();
-        let (own_silences, pending_ms) =
-            tokio::join!(self.own_silences(found), self.pending_ms(found));
+        let (silences, pending_ms) = tokio::join!(self.silences(found), self.pending_ms(found));
 
         let live = found.present(&address.group);
         let story = Story {
@@ -221,7 +223,7 @@ impl AlertPages {
             alert,
             rights,
             can_silence,
-            own_silences: own_silences.unwrap_or_default(),
+            silences,
             failure,
             graph,
             query,
@@ -233,12 +235,10 @@ impl AlertPages {
         crate::with_policy(status, html, POLICY)
     }
 
-    /// For each alert, the end of our silence. The engine does not know them after the episode has
-    /// ended, or another alert has joined.
-    async fn own_silences(&self, found: &Found) -> Option<Vec<Option<Timestamp>>> {
+    async fn silences(&self, found: &Found) -> Option<Silenced> {
         let (alertmanagers, labels) = (self.alertmanagers.as_ref()?, found.labels());
-        let asked = tokio::time::timeout(DEADLINE, alertmanagers.silenced_until(&labels));
-        asked.await.ok()?.ok()
+        let asked = tokio::time::timeout(DEADLINE, Silenced::ask(alertmanagers, &labels));
+        asked.await.ok()?
     }
 
     /// For how long the fault was seen before its alert fired.

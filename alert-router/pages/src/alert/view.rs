@@ -4,10 +4,11 @@ use askama::Template;
 use gjallarhorn_daemon::explain::Story;
 use gjallarhorn_daemon::ledger::episodes::Episode;
 use gjallarhorn_daemon::time::{ago, day_and_time, formatted};
-use gjallarhorn_engine::{AlertDetails, Severity, Standing, Suppression, Timestamp};
+use gjallarhorn_engine::{AlertDetails, Held, Severity, Standing, Suppression, Timestamp, Why};
 
 use super::buttons::SILENCES;
 use super::find::Found;
+use super::silenced::Silenced;
 use crate::facts::problems::{page_path, without_mark};
 use crate::mute::close;
 use crate::runbooks::{self, Filled, Values};
@@ -33,8 +34,8 @@ pub(super) struct Page<'a> {
     pub(super) rights: Rights,
     /// Whether the router has an Alertmanager to make silences in.
     pub(super) can_silence: bool,
-    /// For each of its alerts, the end of our silence.
-    pub(super) own_silences: Vec<Option<Timestamp>>,
+    /// `None` if Alertmanager has not answered.
+    pub(super) silences: Option<Silenced>,
     /// Why a button has failed.
     pub(super) failure: Option<String>,
     /// The URL of the graph.
@@ -108,23 +109,49 @@ impl Page<'_> {
     /// count.
     fn silenced_until(&self) -> Option<Timestamp> {
         let fires = self.found.firing.is_some();
-        let alerts = self.found.alerts.iter().zip(&self.own_silences);
+        let alerts = self.found.alerts.iter().zip(self.silence_ends());
         let counted = alerts.filter(|(alert, _)| alert.is_firing || !fires);
-        let own = counted.map(|(_, until)| *until).min().flatten();
+        let asked = counted.map(|(_, until)| *until).min().flatten();
 
         // The engine learns only at its next comparison that an alert which has joined is not.
-        let is_foreign = fires && self.silenced_alerts().is_none();
-        let known = match self.found.live.as_ref().and_then(|live| live.suppression) {
-            Some(Suppression::Silenced(until)) if is_foreign => Some(until),
-            _ => None,
-        };
-        own.or(known).filter(|until| *until > self.now)
+        let known = self.known_silence();
+        let known = known.filter(|_| fires && self.silenced_alerts().is_none());
+        asked.or(known).filter(|until| *until > self.now)
     }
 
-    /// How many of its alerts we have silenced, and until when at most.
+    fn silence_ends(&self) -> &[Option<Timestamp>] {
+        self.silences.as_ref().map_or(&[], |all| &all.ends)
+    }
+
+    /// The end of its silence, as the engine has last heard it.
+    fn known_silence(&self) -> Option<Timestamp> {
+        match self.found.live.as_ref()?.suppression? {
+            Suppression::Silenced(until) => Some(until),
+            Suppression::Inhibited => None,
+        }
+    }
+
+    /// Whether a hold is a silence, of which Alertmanager has just named another end.
+    fn is_outdated(&self, hold: &Held) -> bool {
+        let is_silence = hold.until.is_some() && hold.until == self.known_silence();
+        hold.why == Why::Muted && is_silence && hold.until != self.silenced_until()
+    }
+
+    /// How many of its alerts are silenced, and until when at most.
     fn silenced_alerts(&self) -> Option<(usize, Timestamp)> {
-        let ends = || self.own_silences.iter().flatten();
+        let ends = || self.silence_ends().iter().flatten();
         Some((ends().count(), *ends().max()?))
+    }
+
+    /// Whether the page can end a silence. Without Alertmanager's answer, the button has to try.
+    fn can_unsilence(&self) -> bool {
+        self.can_silence && self.silences.as_ref().is_none_or(|all| all.has_own)
+    }
+
+    /// How to end each silence that somebody has made in Alertmanager.
+    fn foreign_silences(&self) -> Vec<&String> {
+        let foreign = self.silences.iter().flat_map(|all| &all.foreign);
+        foreign.take(MAX_LISTED).collect()
     }
 
     /// Until when a 🔕 mutes some of its alerts.
@@ -139,12 +166,12 @@ impl Page<'_> {
         let mut notes = Vec::from_iter(unknown.map(str::to_owned));
 
         // That nothing holds it is not worth a note.
-        if self
-            .found
-            .firing
-            .as_ref()
-            .is_none_or(|group| group.hold.is_some())
-        {
+        if self.found.firing.as_ref().is_none_or(|group| {
+            group
+                .hold
+                .as_ref()
+                .is_some_and(|hold| !self.is_outdated(hold))
+        }) {
             notes.extend(self.story.conclusion());
         }
         notes
@@ -186,5 +213,61 @@ impl Page<'_> {
 
     fn is_chosen(&self, alert: &AlertDetails) -> bool {
         self.alert.is_some_and(|chosen| chosen.id == alert.id)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use gjallarhorn_engine::event::Event;
+    use gjallarhorn_engine::{DeliveryId, Engine, Limits, Policy, parse};
+
+    use super::*;
+
+    #[test]
+    fn each_undo_names_its_reaction() {
+        let body = br#"{"groupKey": "g", "alerts": [{"status": "firing", "fingerprint": "a",
+            "startsAt": "2026-01-05T02:10:00Z", "labels": {"alertname": "A", "severity": "critical"}}]}"#;
+        let webhook = Box::new(parse(body, &Limits::default()).unwrap());
+        let now = webhook.alerts[0].starts_at;
+        let mut engine = Engine::new(Policy::default());
+        let received = Event::Received {
+            source: "default".into(),
+            delivery: DeliveryId::default(),
+            webhook,
+        };
+        engine.apply_event(now, &received);
+
+        let mut firing = engine.firing_groups().remove(0);
+        let mut live = engine.details(&firing.id).unwrap();
+        (firing.acknowledged, live.muted_until) = (true, Some(Timestamp(now.0 + 60_000)));
+        let found = Found {
+            live: Some(live),
+            recorded: None,
+            alerts: Vec::new(),
+            firing: Some(firing),
+            cause: None,
+            consequences: Vec::new(),
+        };
+        let page = Page {
+            found: &found,
+            story: Story {
+                record: None,
+                live: None,
+                pending_ms: None,
+            },
+            alert: None,
+            rights: Rights::Act(None),
+            can_silence: false,
+            silences: None,
+            failure: None,
+            graph: None,
+            query: String::new(),
+            now,
+        };
+
+        let page = page.to_string();
+        for button in ["\"unmute\">Undo the 🔕<", "\"unack\">Undo \"I'm on it\"<"] {
+            assert!(page.contains(button), "{page}");
+        }
     }
 }

@@ -79,12 +79,17 @@ impl Entry {
         }
     }
 
+    /// Whether it only repeats what holds an open group, which is shown with that group.
+    pub(crate) fn is_wait(&self) -> bool {
+        self.is_open && self.undo.is_none()
+    }
+
     pub(crate) fn of_maintenance(name: &str, until: Timestamp, now: Timestamp) -> Entry {
         let until = day_and_time(&until, &now);
         Entry {
             line: format!("No messages about {name} until {until}"),
             undo: Some(Undo {
-                path: Some(format!("{}/{name}/0", maintenance::PATH)),
+                path: Some(format!("{}/0", maintenance::path_of(name))),
                 how: format!("`sudo gjallarhorn-router maintenance {name} 0s`"),
             }),
             is_maintenance: true,
@@ -248,10 +253,9 @@ fn of_silence(
             how: ON_PAGE.to_owned(),
         }
     } else {
-        let id = printable(&silence.id, 40);
         Undo {
             path: None,
-            how: format!("in Alertmanager, or with `amtool silence expire {id}`"),
+            how: how_to_end(silence),
         }
     };
 
@@ -264,6 +268,12 @@ fn of_silence(
         undo: Some(undo),
         is_maintenance: false,
     }
+}
+
+/// The way to end a silence that somebody has made in Alertmanager.
+pub(crate) fn how_to_end(silence: &Standing) -> String {
+    let id = printable(&silence.id, 40);
+    format!("in Alertmanager, or with `amtool silence expire {id}`")
 }
 
 fn receivers(engine: &Engine) -> BTreeSet<String> {

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use gjallarhorn_daemon::names::{is_host, short};
+use gjallarhorn_daemon::names::short;
 use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_engine::{FiringGroup, Labels};
 use gjallarhorn_text::host::is_same;
 
+use super::name::is_name;
 use crate::verdicts;
 use crate::wall::prometheus::Prometheus;
 use crate::wall::tiles::Kind;
@@ -26,12 +27,6 @@ pub(crate) struct Hosts {
     is_complete: bool,
 }
 
-/// Whether a maintenance can have this name: that of a host, or one such as `media/jellyfin`.
-pub(crate) fn is_name(name: &str) -> bool {
-    let is_part = |part: &str| is_host(part) && part != "." && part != "..";
-    name.len() <= 253 && name.split('/').all(is_part)
-}
-
 impl Hosts {
     /// Asks Prometheus and the engine.
     pub(crate) async fn known(shared: &Shared, prometheus: Option<&Prometheus>) -> Hosts {
@@ -45,9 +40,12 @@ impl Hosts {
                 }
             }
             for (kind, name, _) in &details.supply.subjects {
-                if *kind != verdicts::Kind::Network {
-                    known.add(&Labels::from([("target".to_owned(), name.clone())]));
-                }
+                let label = match kind {
+                    verdicts::Kind::Network => continue,
+                    verdicts::Kind::Ups => "ups",
+                    _ => "target",
+                };
+                known.add(&Labels::from([(label.to_owned(), name.clone())]));
             }
             for alert in &details.alerts {
                 known.add(&alert.labels);

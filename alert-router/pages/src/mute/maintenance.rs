@@ -11,10 +11,11 @@ use askama::Template;
 use gjallarhorn_daemon::access::redirect;
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_engine::event::Event;
+use gjallarhorn_service::address::encoded_path;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use gjallarhorn_text::duration::exact;
 
-use super::hosts::is_name;
+use super::name::{self, is_name};
 use crate::frame::is_from_wall;
 use crate::frame::notice::Notice;
 use crate::{Controls, answer_with_form};
@@ -78,14 +79,12 @@ async fn run(controls: Arc<Controls>, request: Request) -> Answer {
 /// All hosts that are known, and the one that a person has typed.
 async fn list(controls: &Controls, head: &Head) -> Answer {
     let known = controls.hosts().await;
-    let typed = head
-        .query_decoded("host")
-        .map(|host| host.trim().to_owned());
-    let is_typed_wrong = typed.as_ref().is_some_and(|host| !is_name(host));
+    let typed = head.query_decoded("host").map(|host| name::meant_by(&host));
+    let is_typed_wrong = typed == Some(None);
     let mut hosts: BTreeMap<String, Option<Timestamp>> = known
         .names
         .into_iter()
-        .chain(typed)
+        .chain(typed.flatten())
         .map(|host| (host, None))
         .collect();
     let now = controls.shared.clock.now();
@@ -118,6 +117,11 @@ struct List {
     from: &'static str,
 }
 
+/// The path of a name. The minutes follow it.
+pub(crate) fn path_of(name: &str) -> String {
+    format!("{PATH}/{}", encoded_path(name))
+}
+
 /// What a path asks for: `/maintenance/HOST/MINUTES`.
 fn parse(path: &str) -> Option<Wish> {
     let (host, minutes) = path
@@ -128,8 +132,11 @@ fn parse(path: &str) -> Option<Wish> {
         .parse()
         .ok()
         .filter(|minutes| *minutes == 0 || TIMES.contains(minutes))?;
-    is_name(host).then(|| Wish {
-        host: host.to_owned(),
+
+    let pair = format!("host={host}");
+    let (_, host) = url::form_urlencoded::parse(pair.as_bytes()).next()?;
+    is_name(&host).then(|| Wish {
+        host: host.into_owned(),
         minutes,
     })
 }

@@ -5,17 +5,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_daemon::control::MAINTENANCE_PATH;
+use gjallarhorn_daemon::text::first_names;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::http::{Answer, Head, Route};
+use gjallarhorn_text::host::is_same;
 use serde::Deserialize as _;
 use serde::de::IntoDeserializer as _;
 use serde::de::value::{Error, StrDeserializer};
 
-use super::hosts::is_name;
+use super::name;
 use crate::Controls;
 
-const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m. `time=0s` ends a maintenance, `7d` is the longest\n";
+/// Only a script gets this. The command always sends both, so the other answers fit both.
+const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m";
+const TIME_REFUSED: &str =
+    "This is not a time. Write one such as 30m or 2h. 0s ends a maintenance, and 7d is the longest";
 
 /// The HTTP route.
 #[must_use]
@@ -29,8 +34,9 @@ pub(crate) fn route(controls: &Arc<Controls>) -> Route {
 }
 
 async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
-    let Some((host, time)) = parse(&head) else {
-        return Answer::text(400, USAGE);
+    let (host, time) = match parse(&head) {
+        Ok(wish) => wish,
+        Err(why) => return Answer::text(400, format!("{why}.\n")),
     };
     // It begins all the same: a script may name a host that Prometheus does not scrape.
     let warning = if time.is_zero() {
@@ -41,15 +47,21 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
     let warning = warning
         .map(|text| format!("Warning: {text}\n"))
         .unwrap_or_default();
-    let until = controls.shared.clock.now().after(time);
+
+    // An end is applied even if nothing stands here: the partner may know of a maintenance.
+    let now = controls.shared.clock.now();
+    let standing: Vec<String> = {
+        let engine = controls.shared.engine();
+        let names = engine.maintenance(now).map(|(name, _)| name.to_owned());
+        names.collect()
+    };
+    let until = now.after(time);
     let event = Event::Maintenance {
         host: host.clone(),
         until,
     };
     match controls.events.apply(event).await {
-        Ok(()) if time.is_zero() => {
-            Answer::text(200, format!("The maintenance of {host} has ended.\n"))
-        }
+        Ok(()) if time.is_zero() => Answer::text(200, ended(&host, &standing)),
         Ok(()) => Answer::text(
             200,
             format!(
@@ -61,12 +73,25 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
     }
 }
 
-fn parse(head: &Head) -> Option<(String, Duration)> {
-    let host = head.query_decoded("host").filter(|host| is_name(host))?;
-    let time = head.query_decoded("time")?;
+/// What the end of a maintenance has done, if these stood before.
+fn ended(host: &str, standing: &[String]) -> String {
+    if standing.iter().any(|name| is_same(name, host)) {
+        return format!("The maintenance of {host} has ended.\n");
+    }
+    let none = format!("There is no maintenance of {host}.");
+    if standing.is_empty() {
+        return none + "\n";
+    }
+    let others = first_names(standing.iter().cloned(), 10);
+    format!("{none} Under maintenance: {others}.\n")
+}
+
+fn parse(head: &Head) -> Result<(String, Duration), &'static str> {
+    let [host, time] = ["host", "time"].map(|key| head.query_decoded(key));
+    let (host, time) = host.zip(time).ok_or(USAGE)?;
+    let host = name::meant_by(&host).ok_or(name::REFUSED)?;
+
     let text: StrDeserializer<'_, Error> = time.as_str().into_deserializer();
-    Some((
-        host,
-        Span::<0, { 7 * 86_400 }>::deserialize(text).ok()?.get(),
-    ))
+    let time = Span::<0, { 7 * 86_400 }>::deserialize(text).map_err(|_| TIME_REFUSED)?;
+    Ok((host, time.get()))
 }

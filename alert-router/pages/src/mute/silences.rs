@@ -83,13 +83,14 @@ fn is_of_its_operator(alert: &Labels, watchdogs: &[Labels]) -> bool {
     is_of_operator(alert) && (watchdogs.is_empty() || watchdogs.iter().any(is_of_operator))
 }
 
-/// Ends our silences of these alerts.
-pub(crate) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
+/// Ends our silences of these alerts. Returns whether no other silence holds one of them.
+pub(crate) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<bool> {
     let alertmanagers =
         alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
     let answering = in_time(alertmanagers.answering()).await;
     let (alertmanagers, _) = answering.context("The silence still holds")?;
-    for id in alertmanagers.own_silences(alerts).await?.keys() {
+    let ours = alertmanagers.own_silences(alerts).await?;
+    for id in ours.keys() {
         alertmanagers.expire(id).await?;
         tracing::info!(id, "silence ended in Alertmanager");
     }
@@ -99,14 +100,17 @@ pub(crate) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]
     let mut own = known
         .alerts()
         .filter(|alert| alerts.contains(&Identity::of(&alert.labels)));
-    ensure!(
-        !own.any(|alert| matches!(
+    let is_free = !own.any(|alert| {
+        matches!(
             alert.suppression(&known.silences),
             Some(Suppression::Silenced(_))
-        )),
+        )
+    });
+    ensure!(
+        is_free || !ours.is_empty(),
         "A silence that somebody made in Alertmanager still holds. It may be about other alerts too, so end it there"
     );
-    Ok(())
+    Ok(is_free)
 }
 
 #[cfg(test)]

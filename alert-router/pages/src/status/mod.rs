@@ -113,7 +113,7 @@ fn page(shared: &Shared, muted: Listing, house: &House, hosts: &[Host]) -> Strin
         problems,
         troubles,
         arriving: muted.arriving_lines(),
-        muted: muted.entries,
+        muted: Vec::from_iter(muted.entries.into_iter().filter(|entry| !entry.is_wait())),
         answers: house.answers(),
         versions: versions(hosts),
         targets,

@@ -87,6 +87,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         env!("CARGO_PKG_VERSION").to_owned(),
         in_order(groups, now).into_iter().map(open).collect(),
     );
+    let waiting = muted.entries.iter().filter(|entry| entry.is_wait());
     Overview {
         verdict,
         state,
@@ -94,6 +95,7 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         hosts,
         open,
         muted: muted.entries.iter().map(Entry::text).collect(),
+        waiting: waiting.map(Entry::text).collect(),
         arriving: muted.arriving_lines(),
         watchdog_age_seconds,
         problems,

@@ -99,7 +99,7 @@ pub(super) fn render(
     let list = opened.and_then(|class| sections::list(class, &view.tiles, row));
     let (state, title) = title(&view, &supply, &problems, muted);
     let entries = muted.entries.iter();
-    let listed = entries.filter(|entry| entry.undo.is_some() || !entry.is_open);
+    let listed = entries.filter(|entry| !entry.is_wait());
     Part {
         view,
         problems,

@@ -68,6 +68,8 @@ fn text(overview: &Overview) -> String {
         let began = age(open.age_seconds);
         format!("{} (began {began} ago{})", open.line, held(open))
     });
+    let waiting = BTreeSet::from_iter(&overview.waiting);
+    let muted = overview.muted.iter().filter(|line| !waiting.contains(line));
     let width = overview
         .hosts
         .iter()
@@ -96,7 +98,7 @@ fn text(overview: &Overview) -> String {
     format!(
         "{title}.\n{problems}{}{}{answers}{}{router}",
         section("Open", open.chain(overview.arriving.clone())),
-        section("Muted", overview.muted.iter().cloned()),
+        section("Muted", muted.cloned()),
         section("Hosts", hosts)
     )
 }

@@ -236,15 +236,19 @@ fn maintenance_begins_and_ends_with_the_token_of_the_configuration() {
         maintenance("odin", "0s"),
         (Some(0), "The maintenance of odin has ended.\n".to_owned())
     );
-    for (host, time) in [
-        ("odin", "soon"),
-        ("odin", "8d"),
-        ("", "30m"),
-        ("o%20din", "30m"),
+    assert_eq!(
+        maintenance("odin", "0s"),
+        (Some(0), "There is no maintenance of odin.\n".to_owned())
+    );
+    for (host, time, why) in [
+        ("odin", "soon", "not a time"),
+        ("odin", "8d", "not a time"),
+        ("", "30m", "not the name"),
+        ("o%20din", "30m", "not the name"),
     ] {
         let (code, text) = maintenance(host, time);
         assert!(
-            code == Some(1) && text.contains("such as ?host=odin&time=30m"),
+            code == Some(1) && text.contains(why) && !text.contains("?host="),
             "{host} {time}: {text}"
         );
     }

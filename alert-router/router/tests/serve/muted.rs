@@ -31,7 +31,7 @@ fn alert(pool: &str, severity: &str) -> Value {
 }
 
 impl Had {
-    /// The id of a silence is the name of its pool.
+    /// The id of a silence begins with the name of its pool.
     fn answer(&mut self, head: &str) -> Value {
         if let Some(id) = between(head, "DELETE /api/v2/silence/", &[' ']).first() {
             self.silences.retain(|silence| silence["id"] != *id);
@@ -43,10 +43,14 @@ impl Had {
         let mut alerts = Vec::new();
         for (pool, severity) in &self.alerts {
             let mut alert = alert(pool, severity);
-            alert["status"] = match self.silences.iter().any(|one| one["id"] == *pool) {
-                true => json!({"state": "suppressed", "silencedBy": [pool], "mutedBy": []}),
-                false => json!({"state": "active", "mutedBy": []}),
+            let ids = self.silences.iter().filter_map(|one| one["id"].as_str());
+            let ids = Vec::from_iter(ids.filter(|id| id.starts_with(pool)));
+            let state = if ids.is_empty() {
+                "active"
+            } else {
+                "suppressed"
             };
+            alert["status"] = json!({"state": state, "silencedBy": ids, "mutedBy": []});
             alerts.push(alert);
         }
         json!([{"receiver": {"name": "gjallarhorn"}, "alerts": alerts}])
@@ -95,8 +99,9 @@ impl House {
         loop {
             let (_, status) = self.router.command(&["status", "--json"]);
             let status: Value = serde_json::from_str(&status).expect("is JSON");
-            let lines: Vec<String> =
-                serde_json::from_value(status["muted"].clone()).expect("lines");
+            let [mut lines, waiting]: [Vec<String>; 2] = ["muted", "waiting"]
+                .map(|key| serde_json::from_value(status[key].clone()).expect("lines"));
+            lines.retain(|line| !waiting.contains(line));
             if lines.len() == count {
                 for page in ["/", "/wall"].map(|path| self.page(path)) {
                     for line in &lines {
@@ -214,4 +219,59 @@ fn the_silence_of_an_earlier_episode_has_its_undo() {
     assert!(house.muted(1)[0].contains("lost a disk (silenced until"));
     house.undo("/unsilence/tank");
     assert!(house.had.lock().expect("locks").silences.is_empty());
+}
+
+#[test]
+fn of_two_silences_the_page_has_the_last_end_and_undoes_only_its_own() {
+    let house = House::new();
+    house.fire(&[("tank", "critical")]);
+    house.router.until("/preview", "lost a disk");
+    let end = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(10);
+    house.silence("tank", "critical", "ada");
+    {
+        let foreign = &mut house.had.lock().expect("locks").silences[0];
+        (foreign["id"], foreign["endsAt"]) = (json!("tank-ada"), json!(end.to_string()));
+    }
+    house.silence("tank", "critical", OURS);
+
+    let path = house.alert_page();
+    let time = gjallarhorn_daemon::time::formatted(end.as_millisecond(), "%H:%M");
+    let shown = |has_button: bool| {
+        let page = house.page(&path);
+        let ends = between(&page, "ilenced until ", &['<', '.']);
+        assert!(
+            !ends.is_empty() && ends.iter().all(|end| end.ends_with(&time)),
+            "{page}"
+        );
+        assert!(page.contains("amtool silence expire tank-ada"), "{page}");
+        assert_eq!(page.contains("\"unsilence\""), has_button, "{page}");
+    };
+    shown(true);
+    house.press(&path, "unsilence");
+    shown(false);
+    assert_eq!(house.had.lock().expect("locks").silences.len(), 1);
+}
+
+#[test]
+fn a_ups_on_another_host_and_a_url_have_a_maintenance_and_its_undo() {
+    let house = House::new();
+    let mut cut = alert("cut", "critical");
+    cut["labels"] = json!({"alertname": "Cut", "severity": "critical", "ups": "rack@nas:3493"});
+    house.post(&[cut]);
+    for name in ["rack", "rack@nas", "rack@nas:3493"] {
+        let (_, text) = house.router.command(&["maintenance", name, "1h"]);
+        let begun = format!("No messages about {name} for 1h.");
+        assert!(text.starts_with(&begun), "{text}");
+    }
+    house.router.command(&["maintenance", "rack@nas", "0s"]);
+    let url = "https://wiki.lan/a%20b?key=secret";
+    house.router.command(&["maintenance", url, "1h"]);
+    assert!(house.muted(3)[2].starts_with("No messages about wiki.lan/a%20b until"));
+
+    house.undo("/maintenance/rack%40nas%3A3493/0");
+    house.undo("/maintenance/wiki.lan/a%2520b/0");
+    assert_eq!(
+        house.router.command(&["maintenance", url, "0s"]).1,
+        "There is no maintenance of wiki.lan/a%20b. Under maintenance: rack.\n"
+    );
 }
