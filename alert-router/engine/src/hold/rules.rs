@@ -16,7 +16,8 @@ use crate::traits::AlertKind;
 pub(crate) const CAUSE_ARRIVES: Duration = Duration::from_secs(10);
 /// The same for a critical alert.
 const CAUSE_OF_CRITICAL_ARRIVES: Duration = Duration::from_secs(3);
-/// How long an alert may outlast the fault of a node or a cluster. Pods take minutes, and rules look back.
+/// How long an alert may outlast the fault of a node or a cluster. Pods take minutes, and rules
+/// look back.
 const AFTER_CLUSTER: Duration = Duration::from_secs(10 * 60);
 /// How long after the start of a router an alert about its absence may go on. The rules about
 /// Alertmanager look back for up to 15 minutes.

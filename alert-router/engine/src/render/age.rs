@@ -6,12 +6,13 @@ use std::time::Duration;
 use gjallarhorn_text::words::without_amounts;
 
 use super::content::Content;
-use super::line::{self, CLOCK_SET, MAX_LINE};
+use super::line::{self, CLOCK_SET};
 use crate::describe;
-use crate::notification::{Kind, Notification, NotifiedGroup};
+use crate::names::AlertKey;
+use crate::notification::{Kind, Notification};
 use crate::policy::Policy;
-use crate::state::{State, TrackedAlert};
-use crate::text::{cut, duration, units};
+use crate::state::{Group, State, TrackedAlert};
+use crate::text::duration;
 use crate::time::Timestamp;
 
 /// A text with an amount is old after this time. With Alertmanager's API it is renewed before.
@@ -19,44 +20,51 @@ const OLD: Duration = Duration::from_secs(5 * 60);
 /// The same for a text such as "exporter is not responding", whose end a webhook would bring.
 const OLD_WITHOUT_AMOUNT: Duration = Duration::from_secs(30 * 60);
 
-/// Adds the age to a message that announces alerts with old texts.
-pub(super) fn add(
-    content: &mut Content,
-    state: &State,
-    policy: &Policy,
-    notification: &Notification,
-) {
-    if !notification.announces() || notification.kind == Kind::Reminder {
+/// Adds the age to a digest that announces alerts with old texts.
+pub(super) fn add_to_digest(content: &mut Content, state: &State, notification: &Notification) {
+    if !notification.announces() || !matches!(notification.kind, Kind::Digest(_)) {
         return;
     }
-    let groups = notification.groups.iter();
-    let ages = groups.filter_map(|one| age_if_old(state, one, notification.at));
-    let Some(age) = ages.max() else {
-        return;
-    };
-
-    if matches!(notification.kind, Kind::Digest(_)) {
+    let ages = notification.groups.iter().filter_map(|notified| {
+        age_if_old(
+            state.groups.get(&notified.group)?,
+            &notified.news,
+            notification.at,
+        )
+    });
+    if let Some(age) = ages.max() {
         let sentence = format!("These texts are up to {} old", duration(age));
-        return content.omissions.push(sentence);
-    }
-
-    // "14 min late" says it already.
-    let late_by = notification.at.since(notification.since);
-    if line::delay(policy, notification).is_empty() || age >= late_by + OLD {
-        let ending = format!(" (as of {} ago)", duration(age));
-        content.line = cut(&content.line, MAX_LINE - units(&ending)) + &ending;
+        content.omissions.push(sentence);
     }
 }
 
+/// The end of the line that announces the alerts of one group; empty unless their texts are old.
+pub(super) fn ending(group: &Group, policy: &Policy, notification: &Notification) -> String {
+    let announces = matches!(
+        notification.kind,
+        Kind::Firing | Kind::Escalated | Kind::Joined
+    );
+    let news = notification.groups.first().map_or(&[][..], |one| &one.news);
+    let Some(age) = age_if_old(group, news, notification.at).filter(|_| announces) else {
+        return String::new();
+    };
+
+    // "14 min late" says it already.
+    let late_by = notification.at.since(notification.since);
+    if !line::delay(policy, notification).is_empty() && age < late_by + OLD {
+        return String::new();
+    }
+    format!(" (as of {} ago)", duration(age))
+}
+
 /// How long ago the texts of a group were last known to be true, if they are old.
-fn age_if_old(state: &State, notified: &NotifiedGroup, now: Timestamp) -> Option<Duration> {
-    let group = state.groups.get(&notified.group)?;
+fn age_if_old(group: &Group, news: &[AlertKey], now: Timestamp) -> Option<Duration> {
     // The router's own texts are current, and the line of an unknown group has its time.
     if !group.open || group.is_own() || group.unknown_since().is_some() {
         return None;
     }
 
-    let mut alerts = group.firing_among(&notified.news);
+    let mut alerts = group.firing_among(news);
     if alerts.is_empty() {
         alerts.extend(group.uninhibited());
     }

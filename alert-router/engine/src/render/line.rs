@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use gjallarhorn_text::is_digits;
 
-use super::unknown;
+use super::{age, unknown};
 use crate::describe;
 use crate::names::AlertKey;
 use crate::notification::{Kind, Notification};
@@ -97,6 +97,7 @@ pub(super) fn open_text(group: &Group, policy: &Policy, now: Timestamp) -> Strin
 pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notification) -> String {
     let now = notification.at;
     let delay = delay(policy, notification);
+    let age = age::ending(group, policy, notification);
     let news = group.firing_among(notification.news());
     if is_about_news(group, notification, &news) {
         let mark = if is_test(group) {
@@ -104,7 +105,7 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
         } else {
             mark(notification.severity)
         };
-        return with_mark(mark, &naming(before(delay, group, &news, now), news));
+        return with_mark(mark, &naming(before(delay, group, &news, now), news, &age));
     }
     let text = match notification.kind {
         _ if group.stale => stale(group, now),
@@ -126,7 +127,11 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
             resolved_before_sent(group, policy, notification)
         }
         _ if !group.open => format!("{delay}{}", resolved(group, now)),
-        Kind::Reminder => naming(still_after(group, now), describe::relevant_alerts(group)),
+        Kind::Reminder => naming(
+            still_after(group, now),
+            describe::relevant_alerts(group),
+            "",
+        ),
         Kind::Data => format!("data is back: {}", describe::group_text(group)),
         Kind::Edit | Kind::Repost if !group.flapping => describe::group_text(group),
         _ => {
@@ -134,6 +139,7 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
             naming(
                 before(delay, group, &alerts, now),
                 describe::relevant_alerts(group),
+                &age,
             )
         }
     };
@@ -181,9 +187,9 @@ pub(super) fn is_about_news(
 }
 
 /// The beginning of a line, followed by alerts in the room that it leaves.
-fn naming(beginning: String, alerts: Vec<&TrackedAlert>) -> String {
-    let room = describe::MAX_TEXT.saturating_sub(units(&beginning));
-    beginning + &describe::text_within(alerts, room)
+fn naming(beginning: String, alerts: Vec<&TrackedAlert>, ending: &str) -> String {
+    let room = describe::MAX_TEXT.saturating_sub(units(&beginning) + units(ending));
+    beginning + &describe::text_within(alerts, room) + ending
 }
 
 fn still_after(group: &Group, now: Timestamp) -> String {

@@ -120,7 +120,7 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
             None => Content::without_group(notification),
         },
     };
-    age::add(&mut content, state, policy, notification);
+    age::add_to_digest(&mut content, state, notification);
     consequences::add(&mut content, state, notification);
     consequences::add_causes(&mut content, state, notification);
     if state.takes_reactions(notification) && !content.resolved {
