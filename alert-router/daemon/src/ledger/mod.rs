@@ -390,6 +390,6 @@ fn object(row: &Row<'_>) -> rusqlite::Result<Value> {
 }
 
 #[cfg(test)]
-mod stories;
+mod story_tests;
 #[cfg(test)]
 mod tests;

@@ -77,6 +77,7 @@ impl Group {
 
     /// Until when a 🔕 covers an alert.
     pub(crate) fn mute_of(&self, alert: &TrackedAlert) -> Option<Timestamp> {
+        self.mutes().next()?;
         let alert = alert_hash(&alert.key.fingerprint);
         let covers = |mute: &&Mute| mute.alerts.contains_key(&alert);
         self.mutes().filter(covers).map(|mute| mute.until).max()

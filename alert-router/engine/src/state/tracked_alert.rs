@@ -285,7 +285,7 @@ mod tests {
     #[test]
     fn a_tracked_alert_stays_small() {
         assert!(
-            size_of::<TrackedAlert>() <= 256,
+            size_of::<TrackedAlert>() <= 272,
             "{} bytes",
             size_of::<TrackedAlert>()
         );

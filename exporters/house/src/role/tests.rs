@@ -346,7 +346,8 @@ fn of_two_websites_with_one_label_the_worst_counts() {
 
 #[test]
 fn a_port_is_up_while_it_accepts_connections() {
-    let server = TcpListener::bind("127.0.0.1:0").unwrap();
+    // An address of its own, so that no other test gets the port once it is free.
+    let server = TcpListener::bind("127.0.0.83:0").unwrap();
     let address = server.local_addr().unwrap();
     let stage = Host::new(&[]).stage(&format!("websites: ['tcp://{address}']"));
     let labels = format!("{{layer=\"tcp\",target=\"{address}\"}}");
@@ -356,7 +357,11 @@ fn a_port_is_up_while_it_accepts_connections() {
     assert_eq!(samples(&page), [format!("house_probe_success{labels} 1")]);
     assert!(page.contains(&format!("house_probe_duration_seconds{labels} ")));
 
+    // A process that another test starts has a copy of the socket for a moment.
     drop(server);
+    while std::net::TcpStream::connect(address).is_ok() {
+        std::thread::yield_now();
+    }
     stage.round(WEBSITES, at(30)).unwrap();
     let page = stage.page(at(31));
     assert_eq!(samples(&page), [format!("house_probe_success{labels} 0")]);

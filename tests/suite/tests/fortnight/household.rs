@@ -109,7 +109,10 @@ impl Household {
                 } else {
                     value
                 };
-                self.set(host, series, time.clone(), |_| value);
+                // Several hosts serve the same recording, and are no clones.
+                let id = format!("machine_id_hash=\"{host}");
+                let series = series.replace("machine_id_hash=\"", &id);
+                self.set(host, &series, time.clone(), |_| value);
             }
         }
         self.set(host, "up", time, |_| 1.0);
