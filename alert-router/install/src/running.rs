@@ -89,21 +89,18 @@ fn ask(options: &Options, config: &Config) -> Result<Running> {
     Ok(serde_json::from_str(&answer)?)
 }
 
-/// What the running router says is wrong with it, as sentences; nothing if it does not answer.
-pub(crate) async fn problems(options: &Options, config: &Config) -> Vec<String> {
+/// What the running router says of itself; `None` if it does not answer.
+pub(crate) async fn overview(options: &Options, config: &Config) -> Option<Overview> {
     let web_config = options.web_config.as_deref();
     let answer = local::answer(web_config, config, Method::GET, overview::PATH).await;
-    let overview = answer
-        .ok()
-        .and_then(|body| serde_json::from_str::<Overview>(&body).ok());
-    overview.map(|one| one.problems).unwrap_or_default()
+    serde_json::from_str(&answer.ok()?).ok()
 }
 
 /// Reloads a router that runs with the file if one of its targets fails, so that it tries at once.
 /// Returns whether it did.
 pub(crate) async fn retry_targets(options: &Options, config: &Config) -> Result<bool> {
-    let problems = problems(options, config).await;
-    if !problems.iter().any(|one| one.starts_with("Target")) {
+    let overview = overview(options, config).await;
+    if overview.is_none_or(|overview| overview.target_problems.is_empty()) {
         return Ok(false);
     }
     let web_config = options.web_config.as_deref();

@@ -38,6 +38,12 @@ pub struct Overview {
     pub watchdog_age_seconds: Option<u64>,
     /// What is wrong with the router, or what it cannot see, as sentences.
     pub problems: Vec<String>,
+    /// Those of `problems` that are about a target.
+    #[serde(default)]
+    pub target_problems: Vec<String>,
+    /// That of `problems` which is about the heartbeat; otherwise `null`.
+    #[serde(default)]
+    pub heartbeat_problem: Option<String>,
     /// The things of the house, and its last week.
     #[serde(flatten)]
     pub house: House,

@@ -112,14 +112,7 @@ impl Chain<'_> {
                 )],
             },
         );
-        // A server may accept a login and no message, or a connection and no heartbeat. Only the
-        // running router knows that.
-        let problems = running::problems(self.options, self.config).await;
-        let about = |start| problems.iter().filter(move |one| one.starts_with(start));
-        let retried = |what: &String| Finding::new(format!("{} {RETRIED}", shown(what)), "");
-        tally.say("targets", about("Target").map(retried));
-        let failed = |what: &String| Finding::new(shown(what), "");
-        tally.say("heartbeat", about("The last heartbeat").map(failed));
+        self.say_deliveries(tally).await;
         tally.say(
             "router",
             match self.report().await {
@@ -132,6 +125,19 @@ impl Chain<'_> {
                 }],
             },
         );
+    }
+
+    /// A server may accept a login and no message, or a connection and no heartbeat. Only the
+    /// running router knows that.
+    async fn say_deliveries(self, tally: &mut Tally) {
+        let Some(overview) = running::overview(self.options, self.config).await else {
+            return;
+        };
+
+        let retried = |what: &String| Finding::new(format!("{} {RETRIED}", shown(what)), "");
+        tally.say("targets", overview.target_problems.iter().map(retried));
+        let failed = |what: &String| Finding::new(shown(what), "");
+        tally.say("heartbeat", overview.heartbeat_problem.iter().map(failed));
     }
 
     /// What is wrong in the Prometheus at this URL.

@@ -209,6 +209,15 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
             "Alerts are delivered from memory, because the journal cannot be written: {reason}."
         ));
     }
+    problems.extend(target_problems(shared));
+    problems.extend(heartbeat_problem(shared));
+    problems.extend(senders::problems(shared));
+    problems
+}
+
+/// Those about the targets.
+fn target_problems(shared: &Shared) -> Vec<String> {
+    let mut problems = Vec::new();
     for (name, status) in shared.targets() {
         let reason = status
             .reason
@@ -230,9 +239,13 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
     if shared.engine().has_refused_alert() {
         problems.push("Targets have refused a critical alert, and none has taken it.".to_owned());
     }
-    if let Some(Err(reason)) = &*shared.heartbeat() {
-        problems.push(format!("The last heartbeat has not arrived: {reason}."));
-    }
-    problems.extend(senders::problems(shared));
     problems
+}
+
+/// That about the heartbeat.
+fn heartbeat_problem(shared: &Shared) -> Option<String> {
+    match &*shared.heartbeat() {
+        Some(Err(reason)) => Some(format!("The last heartbeat has not arrived: {reason}.")),
+        _ => None,
+    }
 }

@@ -99,6 +99,8 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         arriving: muted.arriving_lines(),
         watchdog_age_seconds,
         problems,
+        target_problems: status::target_problems(shared),
+        heartbeat_problem: status::heartbeat_problem(shared),
         house: House::default(),
     }
 }
