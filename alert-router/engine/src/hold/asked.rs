@@ -170,7 +170,10 @@ fn without_message<'a>(
         let is_unsent = deliveries
             .iter()
             .any(|to| alert.is_unsent(to.sent_revision));
-        return is_unsent.then(|| Hold::new(Reason::InfoBeside, NO_END));
+        if is_unsent {
+            return Some(Hold::new(Reason::InfoBeside, NO_END));
+        }
+        return None;
     }
     if deliveries
         .iter()

@@ -74,15 +74,19 @@ fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
     };
 
     // If nothing confirms its end, it is announced as unknown.
-    let reported_end = alert.end_reported_at().filter(|_| !alert.is_unknown());
-    let for_proof = reported_end.map(|at| at.after(UNKNOWN_AFTER));
+    let mut until = None;
+    if !alert.is_unknown() {
+        until = alert.end_reported_at().map(|at| at.after(UNKNOWN_AFTER));
+    }
     // One of our rules has the proof in the webhook about its end.
-    let lost = alert
-        .doubt()
-        .filter(|_| alert.is_lost() && !alert.is_grafanas_test());
-    let for_webhook = lost.map(|doubt| doubt.noticed_at.after(END_ARRIVES));
+    if alert.is_lost() && !alert.is_grafanas_test() {
+        until = until.max(
+            alert
+                .doubt()
+                .map(|doubt| doubt.noticed_at.after(END_ARRIVES)),
+        );
+    }
 
-    let until = for_proof.max(for_webhook);
     for_cause.max(until.map(|until| Hold::new(Reason::MayBeOver, until)))
 }
 
@@ -177,10 +181,17 @@ pub(crate) fn of_reminders(group: &Group, at: Timestamp, policy: &Policy) -> Opt
         of_mute(alert, group).max(keeps_returning)
     });
 
-    let acknowledged_at = group.acknowledged_at.filter(|_| group.is_acknowledged());
-    let acknowledged =
-        acknowledged_at.map(|since| Hold::new(Reason::Acknowledged, since.after(ACKNOWLEDGED)));
-    of_alerts.min().flatten().max(acknowledged)
+    let mut hold = of_alerts.min().flatten();
+
+    if group.is_acknowledged()
+        && let Some(since) = group.acknowledged_at
+    {
+        hold = hold.max(Some(Hold::new(
+            Reason::Acknowledged,
+            since.after(ACKNOWLEDGED),
+        )));
+    }
+    hold
 }
 
 pub(super) fn of_mute(alert: &TrackedAlert, group: &Group) -> Option<Hold> {

@@ -347,8 +347,11 @@ fn new_message(
     // It stands in for a reminder that is due, and that must not wait for the work on another
     // alert.
     let is_reminder_due = group.reminder_revision > announced;
-    let maintenances = news.iter().map(|alert| alert.maintenance_until);
-    let maintenance_until = maintenances.min().flatten().filter(|_| !is_reminder_due);
+    let mut maintenance_until = None;
+    if !is_reminder_due {
+        let maintenances = news.iter().map(|alert| alert.maintenance_until);
+        maintenance_until = maintenances.min().flatten();
+    }
 
     if Some(severity) > delivery.sent_severity {
         let kind = if main_message {

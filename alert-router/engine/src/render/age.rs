@@ -44,8 +44,11 @@ pub(super) fn ending(group: &Group, policy: &Policy, notification: &Notification
         notification.kind,
         Kind::Firing | Kind::Escalated | Kind::Joined
     );
+    if !announces {
+        return String::new();
+    }
     let news = notification.groups.first().map_or(&[][..], |one| &one.news);
-    let Some(age) = age_if_old(group, news, notification.at).filter(|_| announces) else {
+    let Some(age) = age_if_old(group, news, notification.at) else {
         return String::new();
     };
 
