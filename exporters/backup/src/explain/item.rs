@@ -149,6 +149,11 @@ pub(super) fn watched(
             "  behind      the original has {behind} newer snapshot{plural}"
         );
     }
+    next(record, state, now, out);
+}
+
+/// When the next backup is due.
+fn next(record: &Record, state: Option<&ItemState>, now: Timestamp, out: &mut String) {
     let interval = span(Duration::from_secs(record.interval));
     let left = record.deadline.saturating_sub(utc(now).as_second());
     let _ = match u64::try_from(left) {
@@ -162,7 +167,7 @@ pub(super) fn watched(
         Err(_) => writeln!(
             out,
             "  next        OVERDUE for {}, due every {interval}",
-            span(since(record.deadline))
+            span(age(record.deadline, now))
         ),
     };
 }
