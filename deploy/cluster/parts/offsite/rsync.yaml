@@ -1,4 +1,4 @@
-# An example: a plain copy on a NAS. It deletes nothing there.
+# An example: a plain copy on a NAS. It deletes nothing there, and keeps the previous version of a file in photos-replaced.
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: rsync, namespace: velero, labels: {backup: "yes"}}
@@ -24,7 +24,7 @@ spec:
                     exit 1
                   fi
                   apk add --quiet rsync openssh-client
-                  rsync --archive --timeout=300 \
+                  rsync --archive --backup --backup-dir=../photos-replaced --timeout=300 \
                     --rsh="ssh -i /ssh/id_ed25519 -o BatchMode=yes -o UserKnownHostsFile=/ssh/known_hosts" /data/photos/ backup@nas.lan:photos/
               volumeMounts:
                 - {name: photos, mountPath: /data/photos, readOnly: true}

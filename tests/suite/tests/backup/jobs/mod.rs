@@ -264,6 +264,12 @@ fn keeps_the_copy(house: &House, job: impl Fn(&str) -> Result<Ended>) -> Result<
     assert_eq!(house.shell("cat nas/photos/*/*.jpg")?, "cat\ndog\n");
     job("")?.with(0);
     house.shell("diff -r -x '.dog.jpg.*' tank/photos nas/photos")?;
+
+    // A photo has lost its content. The second night must not take the good one either.
+    house.shell(": >tank/photos/2025/cat.jpg")?;
+    job("")?.with(0);
+    job("")?.with(0);
+    house.shell("grep -x cat nas/photos-replaced/2025/cat.jpg")?;
     Ok(())
 }
 
