@@ -1,5 +1,4 @@
-//! Each role's pod with one permission less says what it lacks. `docs/kubernetes.md` has the
-//! messages.
+//! Each role's pod with one permission less says what it lacks. `rights.md` has the messages.
 
 use std::fmt::Write as _;
 
@@ -202,7 +201,7 @@ fn error_of(line: &str) -> String {
         .replace("\\\"", "\"")
 }
 
-/// The head of the table with which docs/kubernetes.md ends.
+/// The head of the table in `rights.md`.
 const TABLE: &str = "| role | without | message |\n|---|---|---|\n";
 
 #[test]
@@ -215,9 +214,7 @@ fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
         "kubectl apply --server-side -f '{}/backups'",
         provide("manifests.sh", &[])?
     ))?;
-    let stored = super::page()?;
-    let (text, _) = stored.split_once(TABLE).context("the page has no table")?;
-    let mut page = format!("{text}{TABLE}");
+    let mut page = TABLE.to_owned();
     for case in CASES {
         writeln!(
             page,
@@ -228,7 +225,8 @@ fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
         )?;
     }
     let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
-    let difference = golden::compare(&checkout().join("docs"), "kubernetes.md", &page, write)?;
+    let folder = checkout().join("tests/suite/tests/kubernetes");
+    let difference = golden::compare(&folder, "rights.md", &page, write)?;
     assert_eq!(difference, None, "{page}");
     Ok(())
 }
