@@ -96,7 +96,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="AppDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="AppDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="AppDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 60, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="AppDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="AppDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="AppDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 105, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="AppDown"}
         )
         and on (namespace, app) (gjallarhorn:term:ready_pods > 0)
@@ -172,7 +172,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="BackupCopiesMissing"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupCopiesMissing"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupCopiesMissing"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="BackupCopiesMissing"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupCopiesMissing"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupCopiesMissing"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 405, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="BackupCopiesMissing"}
         )
         and on (asset) backup_asset_fresh_copies
@@ -554,7 +554,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="BackupPoolUnknown"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupPoolUnknown"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupPoolUnknown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="BackupPoolUnknown"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupPoolUnknown"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupPoolUnknown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 645, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"}
         )
         and on (job, instance, target) (backup_data_state unless on (job, instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0)
@@ -787,7 +787,7 @@ alerts:
     tile: too many backups to watch
     rules:
     - severity: warning
-      wait: 900
+      wait: 840
   BmcUnreadable:
     set: house
     file: ipmi
@@ -968,7 +968,7 @@ alerts:
     tile: '{disk}: failing'
     rules:
     - severity: warning
-      wait: 300
+      wait: 240
   DnsDown:
     set: essential
     file: house
@@ -1058,7 +1058,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="EccCorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccCorrected"} and on (alert_id) (gjallarhorn:alert:open{alertname="EccCorrected"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3600, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="EccCorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccCorrected"} and on (alert_id) (gjallarhorn:alert:open{alertname="EccCorrected"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3645, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="EccCorrected"}
         )
         and on (job, instance) (
@@ -1294,7 +1294,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="HaStatusLies"} >= <<for_seconds>> or gjallarhorn:current{alertname="HaStatusLies"} and on (alert_id) (gjallarhorn:alert:open{alertname="HaStatusLies"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="HaStatusLies"} >= <<for_seconds>> or gjallarhorn:current{alertname="HaStatusLies"} and on (alert_id) (gjallarhorn:alert:open{alertname="HaStatusLies"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 75, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="HaStatusLies"}
         )
         and on (cluster) (quorum_ha_reported and on (cluster) quorum_ha)
@@ -1454,7 +1454,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFull"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="HostDiskFull"} < 60, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFull"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="HostDiskFull"} < 105, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="HostDiskFull"}
         )
         and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
@@ -2470,7 +2470,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="PiThrottled"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiThrottled"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiThrottled"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 300, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="PiThrottled"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiThrottled"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiThrottled"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 345, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="PiThrottled"}
         )
         and on (job, instance) (
@@ -2613,7 +2613,7 @@ alerts:
             quorum_margin
             unless on (job, instance) (
               gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-              and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+              and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
             )
           ) < 0
           or on (cluster)
@@ -2621,7 +2621,7 @@ alerts:
             quorum_leader_confirmed
             unless on (job, instance) (
               gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-              and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+              and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
             )
           ) == 0
           # Of several clusters with this name, the worst.
@@ -2631,11 +2631,11 @@ alerts:
               quorum_margin * on (job, instance) group_left (fingerprint) topk by (job, instance) (1, quorum_certificate_info)
               unless on (job, instance) (
                 gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-                and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+                and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
               )
             )
             and on (cluster, fingerprint) (
-              gjallarhorn:term:clusters
+              gjallarhorn:term:urgent:clusters
               or quorum_certificate_info and on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
             )
           ) < 0,
@@ -2650,7 +2650,7 @@ alerts:
           quorum_margin and on (cluster) quorum_leader_confirmed
           unless on (job, instance) (
             gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-            and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
           )
         )
   QuorumNoTolerance:
@@ -2670,7 +2670,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="QuorumNoTolerance"} >= <<for_seconds>> or gjallarhorn:current{alertname="QuorumNoTolerance"} and on (alert_id) (gjallarhorn:alert:open{alertname="QuorumNoTolerance"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="QuorumNoTolerance"} >= <<for_seconds>> or gjallarhorn:current{alertname="QuorumNoTolerance"} and on (alert_id) (gjallarhorn:alert:open{alertname="QuorumNoTolerance"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 75, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"}
         )
         and on (cluster) (quorum_failures_tolerable > 0)
@@ -2917,7 +2917,7 @@ alerts:
           and on (cluster) count by (cluster) (group by (cluster, node) (quorum_own_member_info)) > 1
           or
           count by (cluster) (
-            gjallarhorn:term:clusters
+            gjallarhorn:term:urgent:clusters
           ) > 1
           # What keeps it firing.
           or on (job, instance, cluster) (
@@ -3506,10 +3506,10 @@ alerts:
         label_join(
           # The fault.
           max by (cluster) (
-            gjallarhorn:term:growth_of_logs
+            gjallarhorn:term:urgent:growth_of_logs
             unless on (job, instance) (
               gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-              and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+              and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
             )
           ) == 0
           and on (cluster)
@@ -3524,10 +3524,10 @@ alerts:
           # What keeps it firing.
           or on (cluster) (
             max by (cluster) (
-              gjallarhorn:term:growth_of_logs
+              gjallarhorn:term:urgent:growth_of_logs
               unless on (job, instance) (
                 gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-                and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+                and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
               )
             ) == 0
           )
@@ -3541,10 +3541,10 @@ alerts:
         )
         and on (cluster) (
           max by (cluster) (
-            gjallarhorn:term:growth_of_logs
+            gjallarhorn:term:urgent:growth_of_logs
             unless on (job, instance) (
               gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-              and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+              and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
             )
           ) > 0
         )
@@ -3696,7 +3696,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="VoterDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="VoterDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 75, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="VoterDown"}
         )
         and on (cluster) (quorum_voters_online and on (cluster) quorum_voters)
@@ -3750,7 +3750,7 @@ alerts:
         )
         # The data that shows health.
         or (
-          label_replace((gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30, "alert_state", "clearing", "", "")
+          label_replace((gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 75, "alert_state", "clearing", "", "")
           or on (alert_id) gjallarhorn:current{alertname="VoterLagging"}
         )
         and on (job, instance, cluster) (
@@ -4260,7 +4260,7 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          gjallarhorn:term:percent_full >= <<percent>>
+          gjallarhorn:term:urgent:percent_full >= <<percent>>
           and on (job, instance, pool)
           (
             zfs_pool_available_bytes + <<hours>> * 3600 * deriv(zfs_pool_available_bytes[6h])
@@ -4269,13 +4269,13 @@ alerts:
             - zfs_pool_allocated_bytes - <<hours>> * 3600 * deriv(zfs_pool_allocated_bytes[6h])
           ) <= 0.001 * zfs_pool_size_bytes
           # What keeps it firing.
-          or on (job, instance, pool) (gjallarhorn:term:percent_full >= <<percent>> - 1)
+          or on (job, instance, pool) (gjallarhorn:term:urgent:percent_full >= <<percent>> - 1)
           and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsPoolFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFull"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "pool"
         )
         # The data that shows health.
         or gjallarhorn:current{alertname="ZfsPoolFull"}
-        and on (job, instance, pool) (gjallarhorn:term:percent_full)
+        and on (job, instance, pool) (gjallarhorn:term:urgent:percent_full)
       annotations:
         condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>
         description: |-

@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-backup
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -967,7 +968,7 @@ groups:
 
   # BackupsLeftOut, from rules/source/essential/backup.yaml
   - alert: BackupsLeftOut
-    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted >= 840
     labels:
       alert_group: ''
       alert_id: ''
@@ -1001,6 +1002,7 @@ groups:
       runbook_url: /runbooks/BackupStoreUnavailable
       summary: '{{ $labels.target }}: Velero cannot use its storage {{ $labels.store }}, the next backup will fail. Is the server up?'
 - name: gjallarhorn-backup-coverage
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -1119,7 +1121,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 645, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"}
       )
       and on (job, instance, target) (backup_data_state unless on (job, instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0)

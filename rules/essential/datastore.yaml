@@ -3,20 +3,20 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
-- name: gjallarhorn-datastore
+- name: gjallarhorn-datastore-urgent
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-datastore
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-datastore"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-datastore
       alert_state: open
@@ -25,21 +25,21 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-datastore"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datastore"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
     labels:
       alert_group: gjallarhorn-datastore
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-datastore"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-datastore
 
@@ -85,6 +85,313 @@ groups:
       alert_group: gjallarhorn-datastore
       alertname: SplitView
       severity: critical
+
+  # StoreCorrupt, from rules/source/essential/datastore.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        quorum_store_corrupt_files > 0,
+        "alert_id", "/", "job", "instance"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="StoreCorrupt",alert_group!~".*-optional"}
+      and on (job, instance) (quorum_store_corrupt_files)
+    labels:
+      alert_group: gjallarhorn-datastore
+      alertname: StoreCorrupt
+      severity: warning
+
+  # StoreGap, from rules/source/essential/datastore.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        quorum_store_gaps > 0,
+        "alert_id", "/", "job", "instance"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="StoreGap",alert_group!~".*-optional"}
+      and on (job, instance) (quorum_store_gaps)
+    labels:
+      alert_group: gjallarhorn-datastore
+      alertname: StoreGap
+      severity: warning
+
+  # AioExhausted, from rules/source/essential/datastore.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        floor(100 * host_aio_requests / host_aio_requests_max) >= 90,
+        "alert_id", "/", "job", "instance"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}
+      and on (job, instance) (host_aio_requests and host_aio_requests_max)
+    labels:
+      alert_group: gjallarhorn-datastore
+      alertname: AioExhausted
+      severity: warning
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}
+        and on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
+        unless on (cluster) quorum_view_authority
+        unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+    labels:
+      alert_group: gjallarhorn-datastore
+      alert_state: removed
+
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_join(
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
+      )
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=""}[1ms]),
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+        gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
+      )
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:labels
+    expr: |-
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datastore-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
+      # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
+      or on (alertname, severity, alert_id) (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
+      ) unless ignoring (alert_id) gjallarhorn:alert:open
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) and gjallarhorn:alert:lasted
+      )
+      unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
+        "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}, "alert_state", "no_data", "", "")
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+    labels:
+      alert_group: gjallarhorn-datastore-urgent
+
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms])))
+      * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datastore-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  # LeaderFlapping, from rules/source/essential/datastore.yaml
+  - alert: LeaderFlapping
+    expr: gjallarhorn:alert:value{alertname="LeaderFlapping",alert_group!~".*-optional"}
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD cards.'
+      condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= 4
+      description: The cluster keeps losing its leader because it answers too late, most often because of its disk.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: frequent elections alert cleared'
+      runbook_url: /runbooks/LeaderFlapping
+      summary: '{{ $labels.cluster }}: {{ $value }} leader elections in 15 min, each stops all writes for seconds. Check disks and load'
+
+  # SplitView, from rules/source/essential/datastore.yaml
+  - alert: SplitView
+    expr: gjallarhorn:alert:value{alertname="SplitView",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 30
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node.
+      condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1
+      description: Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do, the changes of one get lost.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: several leaders alert cleared'
+      runbook_url: /runbooks/SplitView
+      summary: '{{ $labels.cluster }}: {{ $value }} nodes are seen as leader, the cluster may be split. Check the network'
+
+  # StoreCorrupt, from rules/source/essential/datastore.yaml
+  - alert: StoreCorrupt
+    expr: gjallarhorn:alert:value{alertname="StoreCorrupt",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      condition: quorum_store_corrupt_files > 0
+      description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: corrupt datastore files alert cleared'
+      runbook_url: /runbooks/StoreCorrupt
+      summary: '{{ stripPort $labels.instance }}: dqlite found {{ $value }} corrupt {{ if eq $value 1.0 }}file{{ else }}files{{ end }} and repaired the datastore. Check the disk'
+
+  # StoreGap, from rules/source/essential/datastore.yaml
+  - alert: StoreGap
+    expr: gjallarhorn:alert:value{alertname="StoreGap",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Do not restart this node now. When the other voters are up, let it leave the cluster and join again (runbook).
+      condition: quorum_store_gaps > 0
+      description: Log entries are missing on the disk of this node.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: datastore log gap alert cleared'
+      runbook_url: /runbooks/StoreGap
+      summary: '{{ stripPort $labels.instance }}: datastore log has a gap, dqlite may not start again. Do not restart this node'
+
+  # AioExhausted, from rules/source/essential/datastore.yaml
+  - alert: AioExhausted
+    expr: gjallarhorn:alert:value{alertname="AioExhausted",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
+      condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
+      description: Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: async I/O limit alert cleared'
+      runbook_url: /runbooks/AioExhausted
+      summary: '{{ stripPort $labels.instance }}: {{ $value }} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr'
+- name: gjallarhorn-datastore
+  interval: 1m
+  rules:
+
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-datastore
+      alert_state: open
+
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by (alertname, severity, alert_id) (1, label_replace(
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
+    labels:
+      alert_group: gjallarhorn-datastore
+
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-datastore
 
   # PartialPartition, from rules/source/essential/datastore.yaml
   - record: gjallarhorn:check
@@ -183,38 +490,6 @@ groups:
       alertname: CertMismatch
       severity: warning
 
-  # StoreCorrupt, from rules/source/essential/datastore.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        quorum_store_corrupt_files > 0,
-        "alert_id", "/", "job", "instance"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="StoreCorrupt",alert_group!~".*-optional"}
-      and on (job, instance) (quorum_store_corrupt_files)
-    labels:
-      alert_group: gjallarhorn-datastore
-      alertname: StoreCorrupt
-      severity: warning
-
-  # StoreGap, from rules/source/essential/datastore.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        quorum_store_gaps > 0,
-        "alert_id", "/", "job", "instance"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="StoreGap",alert_group!~".*-optional"}
-      and on (job, instance) (quorum_store_gaps)
-    labels:
-      alert_group: gjallarhorn-datastore
-      alertname: StoreGap
-      severity: warning
-
   # IdentityBroken, from rules/source/essential/datastore.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -229,22 +504,6 @@ groups:
     labels:
       alert_group: gjallarhorn-datastore
       alertname: IdentityBroken
-      severity: warning
-
-  # AioExhausted, from rules/source/essential/datastore.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        floor(100 * host_aio_requests / host_aio_requests_max) >= 90,
-        "alert_id", "/", "job", "instance"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}
-      and on (job, instance) (host_aio_requests and host_aio_requests_max)
-    labels:
-      alert_group: gjallarhorn-datastore
-      alertname: AioExhausted
       severity: warning
 
   # DqliteCpuHigh, from rules/source/essential/datastore.yaml
@@ -265,7 +524,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-datastore"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}
         and on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
         unless on (cluster) quorum_view_authority
         unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
@@ -283,15 +542,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -305,22 +564,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-datastore",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -329,33 +588,33 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-datastore
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datastore"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-datastore"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datastore"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
         + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-datastore
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -363,28 +622,28 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-datastore
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"} - 1
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"} - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"}
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}
     labels:
       alert_group: gjallarhorn-datastore
 
@@ -396,9 +655,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datastore"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datastore"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -410,38 +669,6 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-datastore
-
-  # LeaderFlapping, from rules/source/essential/datastore.yaml
-  - alert: LeaderFlapping
-    expr: gjallarhorn:alert:value{alertname="LeaderFlapping",alert_group!~".*-optional"}
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD cards.'
-      condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= 4
-      description: The cluster keeps losing its leader because it answers too late, most often because of its disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: frequent elections alert cleared'
-      runbook_url: /runbooks/LeaderFlapping
-      summary: '{{ $labels.cluster }}: {{ $value }} leader elections in 15 min, each stops all writes for seconds. Check disks and load'
-
-  # SplitView, from rules/source/essential/datastore.yaml
-  - alert: SplitView
-    expr: gjallarhorn:alert:value{alertname="SplitView",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 30
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node.
-      condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1
-      description: Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do, the changes of one get lost.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: several leaders alert cleared'
-      runbook_url: /runbooks/SplitView
-      summary: '{{ $labels.cluster }}: {{ $value }} nodes are seen as leader, the cluster may be split. Check the network'
 
   # PartialPartition, from rules/source/essential/datastore.yaml
   - alert: PartialPartition
@@ -523,38 +750,6 @@ groups:
       runbook_url: /runbooks/CertMismatch
       summary: '{{ $labels.cluster }}: nodes have {{ $value }} different cluster certificates and reject each other. Copy one to all'
 
-  # StoreCorrupt, from rules/source/essential/datastore.yaml
-  - alert: StoreCorrupt
-    expr: gjallarhorn:alert:value{alertname="StoreCorrupt",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
-      condition: quorum_store_corrupt_files > 0
-      description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: corrupt datastore files alert cleared'
-      runbook_url: /runbooks/StoreCorrupt
-      summary: '{{ stripPort $labels.instance }}: dqlite found {{ $value }} corrupt {{ if eq $value 1.0 }}file{{ else }}files{{ end }} and repaired the datastore. Check the disk'
-
-  # StoreGap, from rules/source/essential/datastore.yaml
-  - alert: StoreGap
-    expr: gjallarhorn:alert:value{alertname="StoreGap",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Do not restart this node now. When the other voters are up, let it leave the cluster and join again (runbook).
-      condition: quorum_store_gaps > 0
-      description: Log entries are missing on the disk of this node.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: datastore log gap alert cleared'
-      runbook_url: /runbooks/StoreGap
-      summary: '{{ stripPort $labels.instance }}: datastore log has a gap, dqlite may not start again. Do not restart this node'
-
   # IdentityBroken, from rules/source/essential/datastore.yaml
   - alert: IdentityBroken
     expr: gjallarhorn:alert:value{alertname="IdentityBroken",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 600
@@ -574,22 +769,6 @@ groups:
         {{- else if eq $labels.check "address_resolvable" }}its cluster name has no IP address, other nodes cannot reach it. Check DNS
         {{- else if eq $labels.check "in_table" }}not in the leader's member list. Run gjallarhorn-exporter explain quorum
         {{- else }}member list is out of date. Run gjallarhorn-exporter explain quorum{{ end }}
-
-  # AioExhausted, from rules/source/essential/datastore.yaml
-  - alert: AioExhausted
-    expr: gjallarhorn:alert:value{alertname="AioExhausted",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
-      condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
-      description: Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: async I/O limit alert cleared'
-      runbook_url: /runbooks/AioExhausted
-      summary: '{{ stripPort $labels.instance }}: {{ $value }} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr'
 
   # DqliteCpuHigh, from rules/source/essential/datastore.yaml
   - alert: DqliteCpuHigh

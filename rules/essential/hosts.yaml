@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-hosts
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -118,7 +119,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="HostDiskFull"} >= 300 and on (alert_id) time() - gjallarhorn:alert:open{alertname="HostDiskFull"} < 60, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="HostDiskFull"} >= 300 and on (alert_id) time() - gjallarhorn:alert:open{alertname="HostDiskFull"} < 105, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="HostDiskFull"}
       )
       and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
@@ -519,7 +520,7 @@ groups:
 
   # DiskFailing, from rules/source/essential/hosts.yaml
   - alert: DiskFailing
-    expr: gjallarhorn:alert:value{alertname="DiskFailing"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="DiskFailing"} and gjallarhorn:alert:lasted >= 240
     labels:
       alert_group: ''
       alert_id: ''

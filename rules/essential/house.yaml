@@ -3,20 +3,20 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
-- name: gjallarhorn-house
+- name: gjallarhorn-house-urgent
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-house
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house
       alert_state: open
@@ -25,21 +25,357 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
     labels:
       alert_group: gjallarhorn-house
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house
+
+  # MainsLost, from rules/source/essential/house.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (ups) (
+          house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
+          or (house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) and on (ups) ((house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) < 0.8 or (house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}) == 1 unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) >= 0.9)
+          unless on (ups) (house_ups_status{status="CAL"} or network_ups_tools_ups_status{flag="CAL"}) == 1
+        ) == 1
+        unless on (ups) house_ups_status{status="CAL"} == 1,
+        "alert_id", "/", "ups"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="MainsLost"}
+      and on (ups) (
+        (house_ups_status or network_ups_tools_ups_status or nut_ups_status) unless on (ups) ((house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100))
+        unless on (ups) (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"}) == 1
+      )
+    labels:
+      alert_group: gjallarhorn-house
+      alertname: MainsLost
+      severity: critical
+
+  # UpsBatteryLow, from rules/source/essential/house.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (ups) (house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}) == 1
+        and
+        max by (ups) (
+          house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
+          or (house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) and on (ups) ((house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) < 0.8 or (house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}) == 1 unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) >= 0.9)
+          unless on (ups) (house_ups_status{status="CAL"} or network_ups_tools_ups_status{flag="CAL"}) == 1
+        ) == 1,
+        "alert_id", "/", "ups"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="UpsBatteryLow"}
+      and on (ups) (
+        (house_ups_status or network_ups_tools_ups_status or nut_ups_status) unless on (ups) ((house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100))
+        unless on (ups) (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"}) == 1
+      )
+    labels:
+      alert_group: gjallarhorn-house
+      alertname: UpsBatteryLow
+      severity: critical
+
+  # UpsNotProtecting, from rules/source/essential/house.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (ups) (
+          3 * (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"})
+          or 2 * (house_ups_status{status="BYPASS"} or network_ups_tools_ups_status{flag="BYPASS"} or nut_ups_status{status="BYPASS"})
+          or house_ups_status{status="OVER"} or network_ups_tools_ups_status{flag="OVER"} or nut_ups_status{status="OVER"}
+        ) > 0,
+        "alert_id", "/", "ups"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="UpsNotProtecting"}
+      and on (ups) (house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+    labels:
+      alert_group: gjallarhorn-house
+      alertname: UpsNotProtecting
+      severity: warning
+
+  # UpsSilent, from rules/source/essential/house.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        house_ups_up == 0,
+        "alert_id", "/", "job", "instance", "ups"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="UpsSilent"}
+      and on (job, instance, ups) (house_ups_up)
+    labels:
+      alert_group: gjallarhorn-house
+      alertname: UpsSilent
+      severity: warning
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting"}
+        and on () (house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on () present_over_time(house_ups_up[1h]))
+        unless on (ups) (house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+        unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
+      or gjallarhorn:current{alertname=~"UpsSilent"}
+        and on (job, instance) gjallarhorn_build_info
+    labels:
+      alert_group: gjallarhorn-house
+      alert_state: removed
+
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_join(
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
+      )
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]),
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+        gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
+      )
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:labels
+    expr: |-
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
+      # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
+      or on (alertname, severity, alert_id) (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
+      ) unless ignoring (alert_id) gjallarhorn:alert:open
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) and gjallarhorn:alert:lasted
+      )
+      unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
+        "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}, "alert_state", "no_data", "", "")
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+    labels:
+      alert_group: gjallarhorn-house-urgent
+
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])))
+      * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
+    labels:
+      alert_group: gjallarhorn-house
+
+  # MainsLost, from rules/source/essential/house.yaml
+  - alert: MainsLost
+    expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted >= 30
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty. The runbook has the steps.
+      condition: house_ups_status{status="OB"} == 1 or house_ups_status{status="DISCHRG"} == 1 and on (ups) house_ups_battery_charge_ratio < 0.8
+      description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ or $labels.ups "UPS" }}: power cut alert cleared'
+      runbook_url: /runbooks/MainsLost
+      summary: |-
+        {{ or $labels.ups "UPS" }}: power cut
+        {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q}) / 60` $labels.ups) }}, the battery lasts {{ printf "%.0f" (first .).Value }} min
+        {{- else }}, running on battery{{ end }}. Shut down what can wait
+
+  # UpsBatteryLow, from rules/source/essential/house.yaml
+  - alert: UpsBatteryLow
+    expr: gjallarhorn:alert:value{alertname="UpsBatteryLow"}
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: Shut down every server that the UPS supplies, those with disks first. The runbook has the command.
+      condition: house_ups_status{status="LB"} == 1
+      description: There is no mains power, and the battery lasts only for a few minutes.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ or $labels.ups "UPS" }}: low battery alert cleared'
+      runbook_url: /runbooks/UpsBatteryLow
+      summary: '{{ or $labels.ups "UPS" }}: battery nearly empty, everything on it stops within minutes. Shut down now'
+
+  # UpsNotProtecting, from rules/source/essential/house.yaml
+  - alert: UpsNotProtecting
+    expr: gjallarhorn:alert:value{alertname="UpsNotProtecting"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Read the display of the UPS, and check its load. Shut a server down before you unplug it.
+      condition: house_ups_status{status=~"OFF|BYPASS|OVER"} == 1
+      description: In this state the battery does not supply its devices in a power cut.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsNotProtecting",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ or $labels.ups "UPS" }}: UPS protection alert cleared'
+      runbook_url: /runbooks/UpsNotProtecting
+      summary: |-
+        {{ or $labels.ups "UPS" }}: UPS is {{ if eq $value 3.0 }}switched off and protects nothing. Switch it on
+        {{- else if eq $value 2.0 }}on bypass and protects nothing. Read its display
+        {{- else }}overloaded, a power cut would stop everything. Take a device off it{{ end }}
+
+  # UpsSilent, from rules/source/essential/house.yaml
+  - alert: UpsSilent
+    expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See the reason: `gjallarhorn-exporter explain house` on {{ stripPort $labels.instance }}. Most often unplugging the USB cable and plugging it in again helps.'
+      condition: house_ups_up == 0
+      description: Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.ups }}: silent UPS alert cleared'
+      runbook_url: /runbooks/UpsSilent
+      summary: '{{ $labels.ups }}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable'
+- name: gjallarhorn-house
+  interval: 1m
+  rules:
+
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house
+      alert_state: open
+
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by (alertname, severity, alert_id) (1, label_replace(
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
+    labels:
+      alert_group: gjallarhorn-house
+
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house
 
@@ -93,55 +429,6 @@ groups:
       alertname: EccNotReported
       severity: warning
 
-  # MainsLost, from rules/source/essential/house.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        max by (ups) (
-          house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
-          or (house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) and on (ups) ((house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) < 0.8 or (house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}) == 1 unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) >= 0.9)
-          unless on (ups) (house_ups_status{status="CAL"} or network_ups_tools_ups_status{flag="CAL"}) == 1
-        ) == 1
-        unless on (ups) house_ups_status{status="CAL"} == 1,
-        "alert_id", "/", "ups"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="MainsLost"}
-      and on (ups) (
-        (house_ups_status or network_ups_tools_ups_status or nut_ups_status) unless on (ups) ((house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100))
-        unless on (ups) (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"}) == 1
-      )
-    labels:
-      alert_group: gjallarhorn-house
-      alertname: MainsLost
-      severity: critical
-
-  # UpsBatteryLow, from rules/source/essential/house.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        max by (ups) (house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}) == 1
-        and
-        max by (ups) (
-          house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
-          or (house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) and on (ups) ((house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) < 0.8 or (house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}) == 1 unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100) >= 0.9)
-          unless on (ups) (house_ups_status{status="CAL"} or network_ups_tools_ups_status{flag="CAL"}) == 1
-        ) == 1,
-        "alert_id", "/", "ups"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="UpsBatteryLow"}
-      and on (ups) (
-        (house_ups_status or network_ups_tools_ups_status or nut_ups_status) unless on (ups) ((house_ups_status{status="DISCHRG"} == 1 or network_ups_tools_ups_status{flag="DISCHRG"} == 1) unless on (ups) (house_ups_battery_charge_ratio or network_ups_tools_battery_charge / 100))
-        unless on (ups) (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"}) == 1
-      )
-    labels:
-      alert_group: gjallarhorn-house
-      alertname: UpsBatteryLow
-      severity: critical
-
   # UpsBatteryOld, from rules/source/essential/house.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -158,42 +445,6 @@ groups:
     labels:
       alert_group: gjallarhorn-house
       alertname: UpsBatteryOld
-      severity: warning
-
-  # UpsNotProtecting, from rules/source/essential/house.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        max by (ups) (
-          3 * (house_ups_status{status="OFF"} or network_ups_tools_ups_status{flag="OFF"} or nut_ups_status{status="OFF"})
-          or 2 * (house_ups_status{status="BYPASS"} or network_ups_tools_ups_status{flag="BYPASS"} or nut_ups_status{status="BYPASS"})
-          or house_ups_status{status="OVER"} or network_ups_tools_ups_status{flag="OVER"} or nut_ups_status{status="OVER"}
-        ) > 0,
-        "alert_id", "/", "ups"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="UpsNotProtecting"}
-      and on (ups) (house_ups_status or network_ups_tools_ups_status or nut_ups_status)
-    labels:
-      alert_group: gjallarhorn-house
-      alertname: UpsNotProtecting
-      severity: warning
-
-  # UpsSilent, from rules/source/essential/house.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        house_ups_up == 0,
-        "alert_id", "/", "job", "instance", "ups"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="UpsSilent"}
-      and on (job, instance, ups) (house_ups_up)
-    labels:
-      alert_group: gjallarhorn-house
-      alertname: UpsSilent
       severity: warning
 
   # GatewayDown, from rules/source/essential/house.yaml
@@ -334,7 +585,7 @@ groups:
         and on () (house_probe_success or probe_success or gjallarhorn_build_info and on () present_over_time(house_probe_success[1h]))
         unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
         unless on (target) (gjallarhorn:term:websites or house_website_login_only)
-      or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld|UpsNotProtecting"}
+      or gjallarhorn:current{alertname=~"UpsBatteryOld"}
         and on () (house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on () present_over_time(house_ups_up[1h]))
         unless on (ups) (house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
@@ -346,7 +597,7 @@ groups:
         and on () gjallarhorn_build_info
         unless on (target) max by (target) (house_probe_success{layer="tcp"})
         unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
-      or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}
+      or gjallarhorn:current{alertname=~"EccNotReported"}
         and on (job, instance) gjallarhorn_build_info
       or gjallarhorn:current{alertname=~"DiskErrors"}
         and on (job, instance) house_filesystem_errors
@@ -362,15 +613,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -384,22 +635,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-house",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -408,33 +659,33 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-house
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
         + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -442,28 +693,28 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-house
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} - 1
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
     labels:
       alert_group: gjallarhorn-house
 
@@ -475,9 +726,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -531,41 +782,6 @@ groups:
       runbook_url: /runbooks/EccNotReported
       summary: '{{ stripPort $labels.instance }}: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver'
 
-  # MainsLost, from rules/source/essential/house.yaml
-  - alert: MainsLost
-    expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted >= 30
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty. The runbook has the steps.
-      condition: house_ups_status{status="OB"} == 1 or house_ups_status{status="DISCHRG"} == 1 and on (ups) house_ups_battery_charge_ratio < 0.8
-      description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ or $labels.ups "UPS" }}: power cut alert cleared'
-      runbook_url: /runbooks/MainsLost
-      summary: |-
-        {{ or $labels.ups "UPS" }}: power cut
-        {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q}) / 60` $labels.ups) }}, the battery lasts {{ printf "%.0f" (first .).Value }} min
-        {{- else }}, running on battery{{ end }}. Shut down what can wait
-
-  # UpsBatteryLow, from rules/source/essential/house.yaml
-  - alert: UpsBatteryLow
-    expr: gjallarhorn:alert:value{alertname="UpsBatteryLow"}
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: Shut down every server that the UPS supplies, those with disks first. The runbook has the command.
-      condition: house_ups_status{status="LB"} == 1
-      description: There is no mains power, and the battery lasts only for a few minutes.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ or $labels.ups "UPS" }}: low battery alert cleared'
-      runbook_url: /runbooks/UpsBatteryLow
-      summary: '{{ or $labels.ups "UPS" }}: battery nearly empty, everything on it stops within minutes. Shut down now'
-
   # UpsBatteryOld, from rules/source/essential/house.yaml
   - alert: UpsBatteryOld
     expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted >= 3600
@@ -581,41 +797,6 @@ groups:
       over: '{{ or $labels.ups "UPS" }}: worn battery alert cleared'
       runbook_url: /runbooks/UpsBatteryOld
       summary: '{{ or $labels.ups "UPS" }}: battery is worn out, the next power cut stops everything. Order a new one'
-
-  # UpsNotProtecting, from rules/source/essential/house.yaml
-  - alert: UpsNotProtecting
-    expr: gjallarhorn:alert:value{alertname="UpsNotProtecting"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Read the display of the UPS, and check its load. Shut a server down before you unplug it.
-      condition: house_ups_status{status=~"OFF|BYPASS|OVER"} == 1
-      description: In this state the battery does not supply its devices in a power cut.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsNotProtecting",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ or $labels.ups "UPS" }}: UPS protection alert cleared'
-      runbook_url: /runbooks/UpsNotProtecting
-      summary: |-
-        {{ or $labels.ups "UPS" }}: UPS is {{ if eq $value 3.0 }}switched off and protects nothing. Switch it on
-        {{- else if eq $value 2.0 }}on bypass and protects nothing. Read its display
-        {{- else }}overloaded, a power cut would stop everything. Take a device off it{{ end }}
-
-  # UpsSilent, from rules/source/essential/house.yaml
-  - alert: UpsSilent
-    expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'See the reason: `gjallarhorn-exporter explain house` on {{ stripPort $labels.instance }}. Most often unplugging the USB cable and plugging it in again helps.'
-      condition: house_ups_up == 0
-      description: Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.ups }}: silent UPS alert cleared'
-      runbook_url: /runbooks/UpsSilent
-      summary: '{{ $labels.ups }}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable'
 
   # GatewayDown, from rules/source/essential/house.yaml
   - alert: GatewayDown

@@ -3,20 +3,20 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
-- name: gjallarhorn-microk8s
+- name: gjallarhorn-microk8s-urgent
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-microk8s"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-microk8s
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-microk8s"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-microk8s
       alert_state: open
@@ -25,21 +25,21 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"})
     labels:
       alert_group: gjallarhorn-microk8s
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-microk8s"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-microk8s
 
@@ -91,6 +91,234 @@ groups:
       alert_group: gjallarhorn-microk8s
       alertname: ApiServerDown
       severity: warning
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}
+        and on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
+        unless on (cluster) quorum_view_authority
+        unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+      or gjallarhorn:current{alertname=~"ApiServerDown"}
+        and on (cluster) quorum_kubernetes_node_ready
+        unless on (cluster, node) quorum_kubernetes_info{duty="control_plane"}
+    labels:
+      alert_group: gjallarhorn-microk8s
+      alert_state: removed
+
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_join(
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
+      )
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state=""}[1ms]),
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+        gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
+      )
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:labels
+    expr: |-
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"})
+      # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
+      or on (alertname, severity, alert_id) (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
+      ) unless ignoring (alert_id) gjallarhorn:alert:open
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1d]) and gjallarhorn:alert:lasted
+      )
+      unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
+        "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}, "alert_state", "no_data", "", "")
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+    labels:
+      alert_group: gjallarhorn-microk8s-urgent
+
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}[1ms])))
+      * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  # KubernetesDown, from rules/source/essential/microk8s.yaml
+  - alert: KubernetesDown
+    expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: |-
+        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: renew the certificates as the runbook says{{ else -}}
+        On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not let a node leave, and do not remove or reset one.
+      condition: max(quorum_api_server_ready) == 0
+      description: No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: Kubernetes down alert cleared'
+      runbook_url: /runbooks/KubernetesDown
+      summary: |-
+        {{ $faults := query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
+        {{ $labels.cluster }}: Kubernetes is down
+        {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}, server.crt has expired. Renew it on each node{{ else }}
+        {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster) }}, it cannot use its datastore
+        {{- else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster) }}, its datastore has a quorum{{ end -}}
+        . Read the log of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}{{ end }}
+
+  # ApiServerDown, from rules/source/essential/microk8s.yaml
+  - alert: ApiServerDown
+    expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: |-
+        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}renew the certificates as the runbook says{{ else -}}
+        `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{ end }}.
+      condition: max by (node) (quorum_api_server_ready) == 0
+      description: The API server on this node is not ready, although the host is up. Another node still has one.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared'
+      runbook_url: /runbooks/ApiServerDown
+      summary: |-
+        {{ $labels.cluster }}: Kubernetes {{ if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s]) >= 5` $labels.cluster $labels.node) }}keeps crashing{{ else -}}
+        {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}{{ with .Labels.reason }}{{ if eq . "down" }}does not run
+        {{- else if eq . "timeout" }}does not respond
+        {{- else if eq . "no_datastore" }}cannot use its datastore{{ else }}is not ready{{ end }}{{ end }}{{ end }}{{ else }}is not ready{{ end }}{{ end }} on {{ $labels.node }}{{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}, server.crt has expired. Renew it{{ else }}. Read the log of kubelite there, upgrade no other node{{ end }}
+- name: gjallarhorn-microk8s
+  interval: 1m
+  rules:
+
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-microk8s
+      alert_state: open
+
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by (alertname, severity, alert_id) (1, label_replace(
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"})
+    labels:
+      alert_group: gjallarhorn-microk8s
+
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-microk8s
 
   # NodeNotReady, from rules/source/essential/microk8s.yaml
   - record: gjallarhorn:check
@@ -218,7 +446,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-microk8s"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}
         and on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
         unless on (cluster) quorum_view_authority
         unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
@@ -227,9 +455,6 @@ groups:
       or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}
         and on (cluster) (quorum_kubernetes_node_ready unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"})
         unless on (cluster, node) (quorum_kubernetes_info unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"})
-      or gjallarhorn:current{alertname=~"ApiServerDown"}
-        and on (cluster) quorum_kubernetes_node_ready
-        unless on (cluster, node) quorum_kubernetes_info{duty="control_plane"}
     labels:
       alert_group: gjallarhorn-microk8s
       alert_state: removed
@@ -237,15 +462,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -259,22 +484,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -283,33 +508,33 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-microk8s
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
         + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-microk8s
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -317,28 +542,28 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-microk8s
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} - 1
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"} - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}
     labels:
       alert_group: gjallarhorn-microk8s
 
@@ -350,9 +575,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-microk8s"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -364,52 +589,6 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-microk8s
-
-  # KubernetesDown, from rules/source/essential/microk8s.yaml
-  - alert: KubernetesDown
-    expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: |-
-        {{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: renew the certificates as the runbook says{{ else -}}
-        On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not let a node leave, and do not remove or reset one.
-      condition: max(quorum_api_server_ready) == 0
-      description: No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: Kubernetes down alert cleared'
-      runbook_url: /runbooks/KubernetesDown
-      summary: |-
-        {{ $faults := query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
-        {{ $labels.cluster }}: Kubernetes is down
-        {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}, server.crt has expired. Renew it on each node{{ else }}
-        {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster) }}, it cannot use its datastore
-        {{- else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster) }}, its datastore has a quorum{{ end -}}
-        . Read the log of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}{{ end }}
-
-  # ApiServerDown, from rules/source/essential/microk8s.yaml
-  - alert: ApiServerDown
-    expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: |-
-        On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}renew the certificates as the runbook says{{ else -}}
-        `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{ end }}.
-      condition: max by (node) (quorum_api_server_ready) == 0
-      description: The API server on this node is not ready, although the host is up. Another node still has one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared'
-      runbook_url: /runbooks/ApiServerDown
-      summary: |-
-        {{ $labels.cluster }}: Kubernetes {{ if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s]) >= 5` $labels.cluster $labels.node) }}keeps crashing{{ else -}}
-        {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}{{ with .Labels.reason }}{{ if eq . "down" }}does not run
-        {{- else if eq . "timeout" }}does not respond
-        {{- else if eq . "no_datastore" }}cannot use its datastore{{ else }}is not ready{{ end }}{{ end }}{{ end }}{{ else }}is not ready{{ end }}{{ end }} on {{ $labels.node }}{{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}, server.crt has expired. Renew it{{ else }}. Read the log of kubelite there, upgrade no other node{{ end }}
 
   # NodeNotReady, from rules/source/essential/microk8s.yaml
   - alert: NodeNotReady

@@ -3,20 +3,20 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
-- name: gjallarhorn-pi
+- name: gjallarhorn-pi-urgent
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-pi
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-pi"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-pi
       alert_state: open
@@ -25,21 +25,21 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-pi"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"})
     labels:
       alert_group: gjallarhorn-pi
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-pi"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-pi
 
@@ -67,6 +67,201 @@ groups:
       alert_group: gjallarhorn-pi
       alertname: PiUnderVoltage
       severity: warning
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}
+        and on (job, instance) gjallarhorn_build_info unless on (job, instance) gjallarhorn_role_expected{role="pi"} == 1
+    labels:
+      alert_group: gjallarhorn-pi
+      alert_state: removed
+
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_join(
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
+      )
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state=""}[1ms]),
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+        gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
+      )
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:labels
+    expr: |-
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"})
+      # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
+      or on (alertname, severity, alert_id) (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms])))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms])))
+      ) unless ignoring (alert_id) gjallarhorn:alert:open
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms])))
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1d]) and gjallarhorn:alert:lasted
+      )
+      unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
+        "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}, "alert_state", "no_data", "", "")
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+    labels:
+      alert_group: gjallarhorn-pi-urgent
+
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms])))
+      * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
+    labels:
+      alert_group: gjallarhorn-pi
+
+  # PiUnderVoltage, from rules/source/essential/pi.yaml
+  - alert: PiUnderVoltage
+    expr: gjallarhorn:alert:value{alertname="PiUnderVoltage"}
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Give it a short, thick cable and its official power supply. Shut down one board at a time for that, and on a node first ask `gjallarhorn-exporter safe-to-stop NODE`.
+      condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m]) > 0 or rpi_throttle_active{condition="under_voltage"} == 1
+      description: The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets the board.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltage",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: power supply alert cleared'
+      runbook_url: /runbooks/PiUnderVoltage
+      summary: |-
+        {{ stripPort $labels.instance }}: power supply too weak: {{ if gt $value 0.0 }}{{ $value }} voltage {{ if eq $value 1.0 }}drop{{ else }}drops{{ end }} in 10 min
+        {{- else }}below 4.63 V the whole time{{ end }}. Check cable and charger
+- name: gjallarhorn-pi
+  interval: 1m
+  rules:
+
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-pi
+      alert_state: open
+
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by (alertname, severity, alert_id) (1, label_replace(
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"})
+    labels:
+      alert_group: gjallarhorn-pi
+
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-pi
 
   # PiUnderVoltageSinceBoot, from rules/source/essential/pi.yaml
   - record: gjallarhorn:check
@@ -108,7 +303,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on (alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 300, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on (alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 345, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="PiThrottled"}
       )
       and on (job, instance) (
@@ -221,7 +416,7 @@ groups:
         and on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
       or gjallarhorn:current{alertname=~"PiRtcCellLow"}
         and on (job, instance) (rpi_rtc_battery_volts <= 0.5)
-      or gjallarhorn:current{alert_group="gjallarhorn-pi"}
+      or gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}
         and on (job, instance) gjallarhorn_build_info unless on (job, instance) gjallarhorn_role_expected{role="pi"} == 1
     labels:
       alert_group: gjallarhorn-pi
@@ -230,15 +425,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -252,22 +447,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-pi",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -276,33 +471,33 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-pi
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-pi"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
         + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-pi
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -310,28 +505,28 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-pi
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"} - 1
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"}
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}
     labels:
       alert_group: gjallarhorn-pi
 
@@ -343,9 +538,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -357,24 +552,6 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-pi
-
-  # PiUnderVoltage, from rules/source/essential/pi.yaml
-  - alert: PiUnderVoltage
-    expr: gjallarhorn:alert:value{alertname="PiUnderVoltage"}
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Give it a short, thick cable and its official power supply. Shut down one board at a time for that, and on a node first ask `gjallarhorn-exporter safe-to-stop NODE`.
-      condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m]) > 0 or rpi_throttle_active{condition="under_voltage"} == 1
-      description: The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets the board.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltage",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: power supply alert cleared'
-      runbook_url: /runbooks/PiUnderVoltage
-      summary: |-
-        {{ stripPort $labels.instance }}: power supply too weak: {{ if gt $value 0.0 }}{{ $value }} voltage {{ if eq $value 1.0 }}drop{{ else }}drops{{ end }} in 10 min
-        {{- else }}below 4.63 V the whole time{{ end }}. Check cable and charger
 
   # PiUnderVoltageSinceBoot, from rules/source/essential/pi.yaml
   - alert: PiUnderVoltageSinceBoot

@@ -3,20 +3,20 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
-- name: gjallarhorn-quorum
+- name: gjallarhorn-quorum-urgent
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-quorum
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum
       alert_state: open
@@ -25,42 +25,35 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
     labels:
       alert_group: gjallarhorn-quorum
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-quorum"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum
 
-  - record: gjallarhorn:term:members_today
+  - record: gjallarhorn:term:urgent:members_today
     expr: last_over_time(quorum_members[1d])
 
-  - record: gjallarhorn:term:clusters
+  - record: gjallarhorn:term:urgent:clusters
     expr: |-
       count by (cluster, fingerprint) (group by (cluster, fingerprint, instance) (
         quorum_certificate_info
         or last_over_time(quorum_certificate_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_certificate_info)
       )) > 1
 
-  - record: gjallarhorn:term:index_now
-    expr: |-
-      quorum_raft_last_index + (
-        clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
-        or 0 * quorum_raft_last_index
-      )
-
-  - record: gjallarhorn:term:growth_of_logs
+  - record: gjallarhorn:term:urgent:growth_of_logs
     expr: |-
       label_replace(
         quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
@@ -80,7 +73,7 @@ groups:
         and on (cluster) count by (cluster) (group by (cluster, node) (quorum_own_member_info)) > 1
         or
         count by (cluster) (
-          gjallarhorn:term:clusters
+          gjallarhorn:term:urgent:clusters
         ) > 1
         # What keeps it firing.
         or on (job, instance, cluster) (
@@ -112,7 +105,7 @@ groups:
           quorum_margin
           unless on (job, instance) (
             gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-            and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
           )
         ) < 0
         or on (cluster)
@@ -120,7 +113,7 @@ groups:
           quorum_leader_confirmed
           unless on (job, instance) (
             gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-            and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
           )
         ) == 0
         # Of several clusters with this name, the worst.
@@ -130,11 +123,11 @@ groups:
             quorum_margin * on (job, instance) group_left (fingerprint) topk by (job, instance) (1, quorum_certificate_info)
             unless on (job, instance) (
               gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-              and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+              and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
             )
           )
           and on (cluster, fingerprint) (
-            gjallarhorn:term:clusters
+            gjallarhorn:term:urgent:clusters
             or quorum_certificate_info and on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
           )
         ) < 0,
@@ -149,7 +142,7 @@ groups:
         quorum_margin and on (cluster) quorum_leader_confirmed
         unless on (job, instance) (
           gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-          and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+          and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
         )
       )
     labels:
@@ -176,6 +169,357 @@ groups:
       alertname: EtcdAlarm
       severity: critical
 
+  # StoreFrozen, from rules/source/essential/quorum.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (cluster) (
+          gjallarhorn:term:urgent:growth_of_logs
+          unless on (job, instance) (
+            gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+            and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+          )
+        ) == 0
+        and on (cluster)
+        max by (cluster) (quorum_leader_confirmed) == 1
+        # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
+        unless on (cluster) (
+          max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0
+          and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
+          and on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0
+          unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
+        )
+        # What keeps it firing.
+        or on (cluster) (
+          max by (cluster) (
+            gjallarhorn:term:urgent:growth_of_logs
+            unless on (job, instance) (
+              gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+              and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            )
+          ) == 0
+        )
+        and on (cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,
+        "alert_id", "/", "cluster"
+      )
+      # The data that shows health.
+      or (
+        label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on (alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30, "alert_state", "clearing", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="StoreFrozen"}
+      )
+      and on (cluster) (
+        max by (cluster) (
+          gjallarhorn:term:urgent:growth_of_logs
+          unless on (job, instance) (
+            gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+            and on (cluster) (gjallarhorn:term:urgent:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+          )
+        ) > 0
+      )
+    labels:
+      alert_group: gjallarhorn-quorum
+      alertname: StoreFrozen
+      severity: critical
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
+        and on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
+        unless on (cluster) quorum_view_authority
+        unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+      or gjallarhorn:current{alertname=~"SeparateCluster"}
+        and on (job, instance) (quorum_members unless on (job, instance, cluster) gjallarhorn:current{alertname=~"SeparateCluster"})
+    labels:
+      alert_group: gjallarhorn-quorum
+      alert_state: removed
+
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_join(
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
+      )
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]),
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+        gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
+      )
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:labels
+    expr: |-
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
+      # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
+      or on (alertname, severity, alert_id) (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
+      ) unless ignoring (alert_id) gjallarhorn:alert:open
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) and gjallarhorn:alert:lasted
+      )
+      unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
+        "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}, "alert_state", "no_data", "", "")
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+    labels:
+      alert_group: gjallarhorn-quorum-urgent
+
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms])))
+      * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  # SeparateCluster, from rules/source/essential/quorum.yaml
+  - alert: SeparateCluster
+    expr: gjallarhorn:alert:value{alertname="SeparateCluster"} and gjallarhorn:alert:lasted >= 900
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: |-
+        {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}Let the node join, if it should be a member.{{ else -}}
+        If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.
+        {{- end }} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+      condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1
+      description: Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}, {{ end }}separate cluster alert cleared'
+      runbook_url: /runbooks/SeparateCluster
+      summary: |-
+        {{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }} is a cluster of its own. Let it join, or give its cluster another name
+        {{- else }}{{ $value }} clusters have this name, one hides the faults of another. Give each its own{{ end }}
+
+  # QuorumLost, from rules/source/essential/quorum.yaml
+  - alert: QuorumLost
+    expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: |-
+        {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
+        A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
+        {{- else }}Start the nodes that are down, one by one.{{ end }} Do not {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}remove members, reset the cluster or delete etcd's data.{{ else }}let a node leave, and do not remove or reset one.{{ end }}
+      condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
+      description: Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: lost quorum alert cleared'
+      runbook_url: /runbooks/QuorumLost
+      summary: |-
+        {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
+        {{ $causes := query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
+        {{ $labels.cluster }}:
+        {{- if lt $value 0.0 }} no quorum{{ else }} no leader{{ end -}}
+        , nothing can be changed
+        {{- range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} ({{ .Value }} of
+        {{- range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }}
+        {{- with $behind }}. Restart MicroK8s on {{ (first .).Labels.node }}
+        {{- else }}{{ with $causes }}{{ with first . }}. {{ .Labels.node }} {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address
+        {{- else if eq . "log_gap" }}has a gap in its log
+        {{- else if eq . "files_damaged" }}has damaged files
+        {{- else if eq . "disk_full" }}has a full disk
+        {{- else if eq . "certificate_expired" }}has an expired cluster.crt
+        {{- else if eq . "low_memory" }}has too little memory
+        {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+
+  # EtcdAlarm, from rules/source/essential/quorum.yaml
+  - alert: EtcdAlarm
+    expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted >= 60
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: |-
+        {{ if eq $labels.alarm "NOSPACE" }}Compact and defragment the database
+        {{- else }}Stop and replace the member{{ end }}, then disarm the alarm. The runbook has the steps.
+      condition: max by (cluster, alarm) (quorum_alarm) == 1
+      description: etcd has raised the alarm {{ $labels.alarm }}. Running pods keep running, but nothing can be started, moved or changed.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: etcd {{ $labels.alarm }} alert cleared'
+      runbook_url: /runbooks/EtcdAlarm
+      subjects: '{{ if ne $labels.alarm "NOSPACE" }}{{ range $at, $one := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}{{ end }}'
+      summary: |-
+        {{ $nodes := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
+        {{ $labels.cluster }}: etcd accepts no writes, {{ if eq $labels.alarm "NOSPACE" }}its database is full. Compact and defragment it
+        {{- else }}the data of {{ with $nodes }}{{ (first .).Labels.node }}{{ else }}a member{{ end }} is corrupt. Replace that member{{ end }}
+
+  # StoreFrozen, from rules/source/essential/quorum.yaml
+  - alert: StoreFrozen
+    expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted >= 60
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: |-
+        {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
+        On {{ (first .).Labels.node }}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.
+        {{- else }}{{ $writable := query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) }}{{ if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)) -}}
+        On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
+        {{- else if $writable -}}
+        On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.
+        {{- else -}}
+        {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
+        Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{ end }}
+        {{- end }}{{ end }}
+      condition: max(delta(quorum_raft_last_index[1m])) == 0
+      description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))) }}, or Kubernetes does not run{{ end }}.'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ $labels.cluster }}: frozen datastore alert cleared'
+      runbook_url: /runbooks/StoreFrozen
+      summary: |-
+        {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
+        {{ $labels.cluster }}:
+        {{- if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs
+        {{- else if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)) }} nothing is stored, although all voters have space.
+        {{- if query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster) }} Look for a slow disk{{ else }} Check that Kubernetes runs{{ end }}
+        {{- else }} datastore accepts no writes, the Kubernetes API hangs.
+        {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}{{ end }}
+- name: gjallarhorn-quorum
+  interval: 1m
+  rules:
+
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-quorum
+      alert_state: open
+
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by (alertname, severity, alert_id) (1, label_replace(
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-quorum
+
+  - record: gjallarhorn:term:index_now
+    expr: |-
+      quorum_raft_last_index + (
+        clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
+        or 0 * quorum_raft_last_index
+      )
+
   # QuorumNoTolerance, from rules/source/essential/quorum.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -188,7 +532,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 75, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"}
       )
       and on (cluster) (quorum_failures_tolerable > 0)
@@ -237,7 +581,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 75, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="HaStatusLies"}
       )
       and on (cluster) (quorum_ha_reported and on (cluster) quorum_ha)
@@ -258,7 +602,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 75, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="VoterDown"}
       )
       and on (cluster) (quorum_voters_online and on (cluster) quorum_voters)
@@ -345,7 +689,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 75, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="VoterLagging"}
       )
       and on (job, instance, cluster) (
@@ -361,62 +705,9 @@ groups:
       alertname: VoterLagging
       severity: warning
 
-  # StoreFrozen, from rules/source/essential/quorum.yaml
   - record: gjallarhorn:check
     expr: |-
-      label_join(
-        # The fault.
-        max by (cluster) (
-          gjallarhorn:term:growth_of_logs
-          unless on (job, instance) (
-            gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-            and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
-          )
-        ) == 0
-        and on (cluster)
-        max by (cluster) (quorum_leader_confirmed) == 1
-        # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
-        unless on (cluster) (
-          max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0
-          and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
-          and on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0
-          unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
-        )
-        # What keeps it firing.
-        or on (cluster) (
-          max by (cluster) (
-            gjallarhorn:term:growth_of_logs
-            unless on (job, instance) (
-              gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-              and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
-            )
-          ) == 0
-        )
-        and on (cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,
-        "alert_id", "/", "cluster"
-      )
-      # The data that shows health.
-      or (
-        label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on (alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30, "alert_state", "clearing", "", "")
-        or on (alert_id) gjallarhorn:current{alertname="StoreFrozen"}
-      )
-      and on (cluster) (
-        max by (cluster) (
-          gjallarhorn:term:growth_of_logs
-          unless on (job, instance) (
-            gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
-            and on (cluster) (gjallarhorn:term:members_today unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
-          )
-        ) > 0
-      )
-    labels:
-      alert_group: gjallarhorn-quorum
-      alertname: StoreFrozen
-      severity: critical
-
-  - record: gjallarhorn:check
-    expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-quorum"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
         and on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
         unless on (cluster) quorum_view_authority
         unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
@@ -425,8 +716,6 @@ groups:
       or gjallarhorn:current{alertname=~"GhostMember"}
         and on (cluster) quorum_member_info
         unless on (cluster, node) quorum_member_info
-      or gjallarhorn:current{alertname=~"SeparateCluster"}
-        and on (job, instance) (quorum_members unless on (job, instance, cluster) gjallarhorn:current{alertname=~"SeparateCluster"})
     labels:
       alert_group: gjallarhorn-quorum
       alert_state: removed
@@ -434,15 +723,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -456,22 +745,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-quorum",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -480,33 +769,33 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-quorum
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
         + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-quorum
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -514,28 +803,28 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-quorum
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} - 1
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
     labels:
       alert_group: gjallarhorn-quorum
 
@@ -547,9 +836,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -561,83 +850,6 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-quorum
-
-  # SeparateCluster, from rules/source/essential/quorum.yaml
-  - alert: SeparateCluster
-    expr: gjallarhorn:alert:value{alertname="SeparateCluster"} and gjallarhorn:alert:lasted >= 900
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: |-
-        {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}Let the node join, if it should be a member.{{ else -}}
-        If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.
-        {{- end }} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
-      condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1
-      description: Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}, {{ end }}separate cluster alert cleared'
-      runbook_url: /runbooks/SeparateCluster
-      summary: |-
-        {{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }} is a cluster of its own. Let it join, or give its cluster another name
-        {{- else }}{{ $value }} clusters have this name, one hides the faults of another. Give each its own{{ end }}
-
-  # QuorumLost, from rules/source/essential/quorum.yaml
-  - alert: QuorumLost
-    expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: |-
-        {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
-        A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
-        {{- else }}Start the nodes that are down, one by one.{{ end }} Do not {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}remove members, reset the cluster or delete etcd's data.{{ else }}let a node leave, and do not remove or reset one.{{ end }}
-      condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
-      description: Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: lost quorum alert cleared'
-      runbook_url: /runbooks/QuorumLost
-      summary: |-
-        {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-        {{ $causes := query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
-        {{ $labels.cluster }}:
-        {{- if lt $value 0.0 }} no quorum{{ else }} no leader{{ end -}}
-        , nothing can be changed
-        {{- range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} ({{ .Value }} of
-        {{- range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }}
-        {{- with $behind }}. Restart MicroK8s on {{ (first .).Labels.node }}
-        {{- else }}{{ with $causes }}{{ with first . }}. {{ .Labels.node }} {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address
-        {{- else if eq . "log_gap" }}has a gap in its log
-        {{- else if eq . "files_damaged" }}has damaged files
-        {{- else if eq . "disk_full" }}has a full disk
-        {{- else if eq . "certificate_expired" }}has an expired cluster.crt
-        {{- else if eq . "low_memory" }}has too little memory
-        {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
-
-  # EtcdAlarm, from rules/source/essential/quorum.yaml
-  - alert: EtcdAlarm
-    expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted >= 60
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: |-
-        {{ if eq $labels.alarm "NOSPACE" }}Compact and defragment the database
-        {{- else }}Stop and replace the member{{ end }}, then disarm the alarm. The runbook has the steps.
-      condition: max by (cluster, alarm) (quorum_alarm) == 1
-      description: etcd has raised the alarm {{ $labels.alarm }}. Running pods keep running, but nothing can be started, moved or changed.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: etcd {{ $labels.alarm }} alert cleared'
-      runbook_url: /runbooks/EtcdAlarm
-      subjects: '{{ if ne $labels.alarm "NOSPACE" }}{{ range $at, $one := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" }}{{ if $at }} {{ end }}{{ .Labels.node }}{{ end }}{{ end }}'
-      summary: |-
-        {{ $nodes := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
-        {{ $labels.cluster }}: etcd accepts no writes, {{ if eq $labels.alarm "NOSPACE" }}its database is full. Compact and defragment it
-        {{- else }}the data of {{ with $nodes }}{{ (first .).Labels.node }}{{ else }}a member{{ end }} is corrupt. Replace that member{{ end }}
 
   # QuorumNoTolerance, from rules/source/essential/quorum.yaml
   - alert: QuorumNoTolerance
@@ -831,36 +1043,3 @@ groups:
         {{- range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance) }} ({{ humanize1024 .Value }}B free){{ end -}}
         , it counts as down. Free up disk space there
         {{- else }} is {{ $value }} log entries behind, it counts as down. Check its disk{{ end }}
-
-  # StoreFrozen, from rules/source/essential/quorum.yaml
-  - alert: StoreFrozen
-    expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted >= 60
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: |-
-        {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-        On {{ (first .).Labels.node }}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.
-        {{- else }}{{ $writable := query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) }}{{ if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)) -}}
-        On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
-        {{- else if $writable -}}
-        On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.
-        {{- else -}}
-        {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
-        Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{ end }}
-        {{- end }}{{ end }}
-      condition: max(delta(quorum_raft_last_index[1m])) == 0
-      description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))) }}, or Kubernetes does not run{{ end }}.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.cluster }}: frozen datastore alert cleared'
-      runbook_url: /runbooks/StoreFrozen
-      summary: |-
-        {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-        {{ $labels.cluster }}:
-        {{- if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs
-        {{- else if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)) }} nothing is stored, although all voters have space.
-        {{- if query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster) }} Look for a slow disk{{ else }} Check that Kubernetes runs{{ end }}
-        {{- else }} datastore accepts no writes, the Kubernetes API hangs.
-        {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}{{ end }}

@@ -3,20 +3,20 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
-- name: gjallarhorn-watching
+- name: gjallarhorn-watching-urgent
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
       alert_state: open
@@ -25,21 +25,442 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-watching
+
+  # SourceBlocked, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
+        # What keeps it firing.
+        or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0)
+        and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,
+        "alert_id", "/", "job", "instance", "role", "source"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}
+      and on (job, instance, role, source) (
+        gjallarhorn_source_blocked_seconds
+        and on (job, instance, role, source, item) gjallarhorn_source_up
+      )
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: SourceBlocked
+      severity: critical
+
+  # SourceBlocked, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
+        # What keeps it firing.
+        or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0)
+        and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,
+        "alert_id", "/", "job", "instance", "role", "source"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}
+      and on (job, instance, role, source) (
+        gjallarhorn_source_blocked_seconds
+        and on (job, instance, role, source, item) gjallarhorn_source_up
+      )
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: SourceBlocked
+      severity: warning
+
+  # SourceStale, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (job, instance, role, source) (
+          (
+            time() - gjallarhorn_source_last_success_timestamp_seconds
+            > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
+          )
+          or
+          (
+            gjallarhorn_source_up == 0
+            unless gjallarhorn_source_last_success_timestamp_seconds
+            unless on (job, instance, role, source, item)
+            gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+            unless on (job, instance, role, source, item) (
+              gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
+              and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+            )
+          )
+        )
+        and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
+        unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)),
+        "alert_id", "/", "job", "instance", "role", "source"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="SourceStale"}
+      and on (job, instance, role, source) (
+        (
+          gjallarhorn_source_up == 1
+          or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300
+        )
+        and on (job, instance, role) gjallarhorn_role_expected == 1
+        # After a restart of the exporter, every item has to be tried first.
+        unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
+      )
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: SourceStale
+      severity: warning
+
+  # RulesFailing, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        sum by (job, instance, rule_group) (
+          (increase(prometheus_rule_evaluation_failures_total[3m]) or idelta(prometheus_rule_evaluation_failures_total[5m]))
+          and prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}
+        ) > 0
+        or max by (rule_group) (label_replace(
+          last_over_time(gjallarhorn:alert:evaluated{alert_group!~".*-optional.*|.*-house-(hosts|kubernetes|watchers)"}[30m]),
+          "rule_group", "$1", "alert_group", "(.*)"
+        )) < scalar(max(last_over_time(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[30m] offset 2m))) - 90,
+        "alert_id", "/", "job", "instance", "rule_group"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="RulesFailing"}
+      and on (job, instance, rule_group) (
+        prometheus_rule_evaluation_failures_total
+        and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 2m
+        or max by (rule_group) (label_replace(
+          last_over_time(gjallarhorn:alert:evaluated{alert_group!~".*-optional.*|.*-house-(hosts|kubernetes|watchers)"}[30m]),
+          "rule_group", "$1", "alert_group", "(.*)"
+        ))
+      )
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: RulesFailing
+      severity: warning
+
+  # Watchdog, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        vector(1),
+        "alert_id", "/"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="Watchdog"}
+      and on () (vector(1))
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: Watchdog
+      severity: info
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alertname=~"SourceBlocked|SourceStale"}
+        and on (job, instance) gjallarhorn_build_info
+        unless on (job, instance, role, source) (
+          gjallarhorn_source_blocked_seconds
+          unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+        )
+      or gjallarhorn:current{alertname=~"RulesFailing"}
+        and on (job, instance) prometheus_rule_evaluation_failures_total
+        unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total
+    labels:
+      alert_group: gjallarhorn-watching
+      alert_state: removed
+
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_join(
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
+      )
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]),
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+        gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
+      )
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:labels
+    expr: |-
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
+      or on (alertname, severity, alert_id) (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+      ) unless ignoring (alert_id) gjallarhorn:alert:open
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:lasted
+      )
+      unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
+        "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}, "alert_state", "no_data", "", "")
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+    labels:
+      alert_group: gjallarhorn-watching-urgent
+
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])))
+      * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
+    labels:
+      alert_group: gjallarhorn-watching
+
+  # SourceBlocked, from rules/source/essential/watching.yaml
+  - alert: SourceBlocked
+    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and gjallarhorn:alert:lasted >= 60
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: Run `sudo dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they would hang too.
+      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
+      description: A call from the exporter to ZFS does not return ({{ $labels.source }}). Most often a disk or controller neither answers nor reports an error.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: ZFS hang alert cleared'
+      runbook_url: /runbooks/SourceBlocked
+      summary: '{{ stripPort $labels.instance }}: ZFS has not responded for {{ humanizeDuration $value }}, a disk may be dead. Check dmesg -T'
+
+  # SourceBlocked, from rules/source/essential/watching.yaml
+  - alert: SourceBlocked
+    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"} and gjallarhorn:alert:lasted >= 60
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Run `sudo dmesg -T | tail -50` and look for errors of the disk or the firmware.
+      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
+      description: A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and alerts that need them cannot fire.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, hanging read alert cleared'
+      runbook_url: /runbooks/SourceBlocked
+      summary: '{{ stripPort $labels.instance }}: reading {{ $labels.role }} {{ $labels.source }} has hung for {{ humanizeDuration $value }}, its alerts may not fire. Check dmesg -T'
+
+  # SourceStale, from rules/source/essential/watching.yaml
+  - alert: SourceStale
+    expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: |-
+        {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `gjallarhorn-exporter explain pi`.
+        {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
+      condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0
+      description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared'
+      runbook_url: /runbooks/SourceStale
+      summary: |-
+        {{ stripPort $labels.instance }}: {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        the exporter may not ask the firmware, throttling is not monitored. Add a udev rule
+        {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
+        {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
+        . Run gjallarhorn-exporter explain {{ $labels.role }}{{ end }}
+
+  # RulesFailing, from rules/source/essential/watching.yaml
+  - alert: RulesFailing
+    expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: |-
+        {{ if $labels.instance }}Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
+        {{- else }}See which rules are missing: `sudo gjallarhorn-router check`.{{ end }}
+      condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
+      description: |-
+        {{ if $labels.instance }}Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
+        {{- else }}Their file or PrometheusRule is gone or was refused, so their alerts cannot fire.{{ end }}
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort (or $labels.instance "prometheus") }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared'
+      runbook_url: /runbooks/RulesFailing
+      summary: |-
+        {{ with $labels.instance }}{{ stripPort . }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be missing. Read the log of Prometheus
+        {{- else }}prometheus: rules in {{ $labels.rule_group }} have stopped. Load them again{{ end }}
+
+  # Watchdog, from rules/source/essential/watching.yaml
+  - alert: Watchdog
+    expr: |-
+      group(
+        last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])
+        unless on () (gjallarhorn:alert:state{alertname="Watchdog"} offset 2m unless on () gjallarhorn:current{alertname="Watchdog"})
+        or last_over_time(gjallarhorn:alert:value{alertname="Watchdog"}[1d]) and on () absent(up)
+      )
+    labels:
+      severity: info
+    annotations:
+      action: Nothing to do. If it stops, check Prometheus and Alertmanager.
+      description: A test alert that always fires. If it no longer arrives, real alerts do not arrive either.
+      evidence: |-
+        {{ $now := query "floor(vector(time()))" | first | value | printf "%.0f" -}}
+        running {{ $now }} {{ query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f" }} Watchdog
+        {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
+        no_data {{ $now }} {{ printf "%.0f" .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
+        {{- end }}
+        {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
+        {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
+        {{- end }}
+      over: 'prometheus: heartbeat lost, always-on alert cleared'
+      runbook_url: /runbooks/Watchdog
+      summary: 'prometheus: alerts get from the rules to the router (heartbeat, always on)'
+- name: gjallarhorn-watching
+  interval: 1m
+  rules:
+
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-watching
+      alert_state: open
+
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by (alertname, severity, alert_id) (1, label_replace(
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+    labels:
+      alert_group: gjallarhorn-watching
+
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
 
@@ -206,93 +627,6 @@ groups:
       alertname: HostnameChanged
       severity: warning
 
-  # SourceBlocked, from rules/source/essential/watching.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
-        # What keeps it firing.
-        or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0)
-        and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,
-        "alert_id", "/", "job", "instance", "role", "source"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}
-      and on (job, instance, role, source) (
-        gjallarhorn_source_blocked_seconds
-        and on (job, instance, role, source, item) gjallarhorn_source_up
-      )
-    labels:
-      alert_group: gjallarhorn-watching
-      alertname: SourceBlocked
-      severity: critical
-
-  # SourceBlocked, from rules/source/essential/watching.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
-        # What keeps it firing.
-        or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0)
-        and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,
-        "alert_id", "/", "job", "instance", "role", "source"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}
-      and on (job, instance, role, source) (
-        gjallarhorn_source_blocked_seconds
-        and on (job, instance, role, source, item) gjallarhorn_source_up
-      )
-    labels:
-      alert_group: gjallarhorn-watching
-      alertname: SourceBlocked
-      severity: warning
-
-  # SourceStale, from rules/source/essential/watching.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        max by (job, instance, role, source) (
-          (
-            time() - gjallarhorn_source_last_success_timestamp_seconds
-            > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
-          )
-          or
-          (
-            gjallarhorn_source_up == 0
-            unless gjallarhorn_source_last_success_timestamp_seconds
-            unless on (job, instance, role, source, item)
-            gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
-            unless on (job, instance, role, source, item) (
-              gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
-              and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
-            )
-          )
-        )
-        and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-        unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
-        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)),
-        "alert_id", "/", "job", "instance", "role", "source"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="SourceStale"}
-      and on (job, instance, role, source) (
-        (
-          gjallarhorn_source_up == 1
-          or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300
-        )
-        and on (job, instance, role) gjallarhorn_role_expected == 1
-        # After a restart of the exporter, every item has to be tried first.
-        unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
-      )
-    labels:
-      alert_group: gjallarhorn-watching
-      alertname: SourceStale
-      severity: warning
-
   # SourceLost, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -341,51 +675,13 @@ groups:
       alertname: ExporterConfigRefused
       severity: warning
 
-  # RulesFailing, from rules/source/essential/watching.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        sum by (job, instance, rule_group) (
-          (increase(prometheus_rule_evaluation_failures_total[3m]) or idelta(prometheus_rule_evaluation_failures_total[5m]))
-          and prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}
-        ) > 0,
-        "alert_id", "/", "job", "instance", "rule_group"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="RulesFailing"}
-      and on (job, instance, rule_group) (
-        prometheus_rule_evaluation_failures_total
-        and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 2m
-      )
-    labels:
-      alert_group: gjallarhorn-watching
-      alertname: RulesFailing
-      severity: warning
-
-  # Watchdog, from rules/source/essential/watching.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        vector(1),
-        "alert_id", "/"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="Watchdog"}
-      and on () (vector(1))
-    labels:
-      alert_group: gjallarhorn-watching
-      alertname: Watchdog
-      severity: info
-
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"ExporterDown"}
         and on () up
       or gjallarhorn:current{alertname=~"SeriesLeftOut|ExporterConfigRefused"}
         and on (job, instance) gjallarhorn_build_info
-      or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}
+      or gjallarhorn:current{alertname=~"SourceLost"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, role, source) (
           gjallarhorn_source_blocked_seconds
@@ -396,9 +692,6 @@ groups:
         unless on (job, instance, role) gjallarhorn_role_expected == 1
       or gjallarhorn:current{alertname=~"HostnameChanged"}
         and on (job, instance) host_name_info
-      or gjallarhorn:current{alertname=~"RulesFailing"}
-        and on (job, instance) prometheus_rule_evaluation_failures_total
-        unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total
     labels:
       alert_group: gjallarhorn-watching
       alert_state: removed
@@ -406,15 +699,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -428,22 +721,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-watching",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -452,33 +745,33 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-watching"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
         + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -486,28 +779,28 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} - 1
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
     labels:
       alert_group: gjallarhorn-watching
 
@@ -519,9 +812,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -658,62 +951,6 @@ groups:
       runbook_url: /runbooks/HostnameChanged
       summary: '{{ stripPort $labels.instance }}: a machine called {{ $labels.nodename }} answers at its address now. Check that address'
 
-  # SourceBlocked, from rules/source/essential/watching.yaml
-  - alert: SourceBlocked
-    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and gjallarhorn:alert:lasted >= 60
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: Run `sudo dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they would hang too.
-      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
-      description: A call from the exporter to ZFS does not return ({{ $labels.source }}). Most often a disk or controller neither answers nor reports an error.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: ZFS hang alert cleared'
-      runbook_url: /runbooks/SourceBlocked
-      summary: '{{ stripPort $labels.instance }}: ZFS has not responded for {{ humanizeDuration $value }}, a disk may be dead. Check dmesg -T'
-
-  # SourceBlocked, from rules/source/essential/watching.yaml
-  - alert: SourceBlocked
-    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"} and gjallarhorn:alert:lasted >= 60
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Run `sudo dmesg -T | tail -50` and look for errors of the disk or the firmware.
-      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
-      description: A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and alerts that need them cannot fire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, hanging read alert cleared'
-      runbook_url: /runbooks/SourceBlocked
-      summary: '{{ stripPort $labels.instance }}: reading {{ $labels.role }} {{ $labels.source }} has hung for {{ humanizeDuration $value }}, its alerts may not fire. Check dmesg -T'
-
-  # SourceStale, from rules/source/essential/watching.yaml
-  - alert: SourceStale
-    expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: |-
-        {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
-        With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `gjallarhorn-exporter explain pi`.
-        {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
-      condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0
-      description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared'
-      runbook_url: /runbooks/SourceStale
-      summary: |-
-        {{ stripPort $labels.instance }}: {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
-        the exporter may not ask the firmware, throttling is not monitored. Add a udev rule
-        {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
-        {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
-        . Run gjallarhorn-exporter explain {{ $labels.role }}{{ end }}
-
   # SourceLost, from rules/source/essential/watching.yaml
   - alert: SourceLost
     expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted >= 60
@@ -775,49 +1012,8 @@ groups:
         {{ $hosts := query (printf `gjallarhorn_config_mistake_info and on (job, file, mistake) gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance) | sortByLabel "instance" -}}
         {{ if gt (len $hosts) 1 }}home: {{ len $hosts }} exporters{{ else }}{{ stripPort $labels.instance }}: exporter{{ end }} cannot use {{ with $hosts }}{{ with (first .).Labels }}{{ reReplaceAll "^.*/" "" .file }} ({{ .mistake }}){{ end }}
         {{- else }}its configuration{{ end }}, the last good one runs
-
-  # RulesFailing, from rules/source/essential/watching.yaml
-  - alert: RulesFailing
-    expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
-      condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
-      description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared'
-      runbook_url: /runbooks/RulesFailing
-      summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be missing. Read the log of Prometheus'
-
-  # Watchdog, from rules/source/essential/watching.yaml
-  - alert: Watchdog
-    expr: |-
-      group(
-        last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])
-        unless on () (gjallarhorn:alert:state{alertname="Watchdog"} offset 2m unless on () gjallarhorn:current{alertname="Watchdog"})
-        or last_over_time(gjallarhorn:alert:value{alertname="Watchdog"}[1d]) and on () absent(up)
-      )
-    labels:
-      severity: info
-    annotations:
-      action: Nothing to do. If it stops, check Prometheus and Alertmanager.
-      description: A test alert that always fires. If it no longer arrives, real alerts do not arrive either.
-      evidence: |-
-        {{ $now := query "floor(vector(time()))" | first | value | printf "%.0f" -}}
-        running {{ $now }} {{ query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f" }} Watchdog
-        {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
-        no_data {{ $now }} {{ printf "%.0f" .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
-        {{- end }}
-        {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
-        {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
-        {{- end }}
-      over: 'prometheus: heartbeat lost, always-on alert cleared'
-      runbook_url: /runbooks/Watchdog
-      summary: 'prometheus: alerts get from the rules to the router (heartbeat, always on)'
 - name: gjallarhorn-router
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open

@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-zfs-io
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -79,11 +80,11 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-zfs-io"}
         and on (job, instance, pool) zfs_disk_info
         unless on (job, instance, pool, vdev) zfs_disk_info
         unless on (alert_subject) (label_replace(zfs_disk_info, "alert_subject", "$1", "guid", "(.*)") unless on (alert_subject) vector(1))
-      or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}
+      or gjallarhorn:current{alert_group=~"gjallarhorn-zfs-io"}
         and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
     labels:
       alert_group: gjallarhorn-zfs-io

@@ -3,20 +3,20 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
-- name: gjallarhorn-zfs
+- name: gjallarhorn-zfs-urgent
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: open
@@ -25,42 +25,31 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
 
-  - record: gjallarhorn:term:percent_full
+  - record: gjallarhorn:term:urgent:percent_full
     expr: |-
       floor(100 * (
         1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
         or zfs_pool_allocated_bytes / zfs_pool_size_bytes
         unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
       ))
-
-  - record: gjallarhorn:term:last_scrub
-    expr: |-
-      zfs_pool_last_scrub_completed_timestamp_seconds
-      or on (job, instance, pool)
-      (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
-      or on (job, instance, pool)
-      (
-        zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
-        unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
-      )
 
   # ZfsPoolSuspended, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
@@ -151,22 +140,6 @@ groups:
       alert_group: gjallarhorn-zfs
       alertname: ZfsPoolMissing
       severity: critical
-
-  # ZfsPoolRemoved, from rules/source/essential/zfs.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        time() - zfs_pool_removed_timestamp_seconds < 3600,
-        "alert_id", "/", "job", "instance", "pool"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="ZfsPoolRemoved"}
-      and on (job, instance, pool) (zfs_pool_removed_timestamp_seconds or zfs_pool_state)
-    labels:
-      alert_group: gjallarhorn-zfs
-      alertname: ZfsPoolRemoved
-      severity: info
 
   # ZfsRedundancyExhausted, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
@@ -381,76 +354,12 @@ groups:
       alertname: ZfsSpareFailed
       severity: warning
 
-  # ZfsResilverStalled, from rules/source/essential/zfs.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        zfs_scan_active{function="resilver"} == 1
-        and on (job, instance, pool)
-        max by (job, instance, pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0,
-        "alert_id", "/", "job", "instance", "pool"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="ZfsResilverStalled"}
-      and on (job, instance, pool) (
-        zfs_scan_active{function!="resilver"}
-        or zfs_scan_active{function="resilver"} == 0
-        or changes(zfs_scan_issued_bytes{function="resilver"}[15m]) > 0
-      )
-    labels:
-      alert_group: gjallarhorn-zfs
-      alertname: ZfsResilverStalled
-      severity: warning
-
-  # ZfsScrubOverdue, from rules/source/essential/zfs.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        floor((time() - (
-          gjallarhorn:term:last_scrub
-        )) / 86400) >= 35
-        unless on (job, instance, pool)
-        (
-          last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
-          unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
-        ),
-        "alert_id", "/", "job", "instance", "pool"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="ZfsScrubOverdue"}
-      and on (job, instance, pool) (gjallarhorn:term:last_scrub)
-    labels:
-      alert_group: gjallarhorn-zfs
-      alertname: ZfsScrubOverdue
-      severity: warning
-
-  # ZfsPoolCapacity, from rules/source/essential/zfs.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        gjallarhorn:term:percent_full >= 90
-        # What keeps it firing.
-        or on (job, instance, pool) (gjallarhorn:term:percent_full >= 90 - 2)
-        and on (job, instance, pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,
-        "alert_id", "/", "job", "instance", "pool"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="ZfsPoolCapacity"}
-      and on (job, instance, pool) (gjallarhorn:term:percent_full)
-    labels:
-      alert_group: gjallarhorn-zfs
-      alertname: ZfsPoolCapacity
-      severity: warning
-
   # ZfsPoolFull, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
     expr: |-
       label_join(
         # The fault.
-        gjallarhorn:term:percent_full >= 95
+        gjallarhorn:term:urgent:percent_full >= 95
         and on (job, instance, pool)
         (
           zfs_pool_available_bytes + 12 * 3600 * deriv(zfs_pool_available_bytes[6h])
@@ -459,13 +368,13 @@ groups:
           - zfs_pool_allocated_bytes - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])
         ) <= 0.001 * zfs_pool_size_bytes
         # What keeps it firing.
-        or on (job, instance, pool) (gjallarhorn:term:percent_full >= 95 - 1)
+        or on (job, instance, pool) (gjallarhorn:term:urgent:percent_full >= 95 - 1)
         and on (job, instance, pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,
         "alert_id", "/", "job", "instance", "pool"
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="ZfsPoolFull"}
-      and on (job, instance, pool) (gjallarhorn:term:percent_full)
+      and on (job, instance, pool) (gjallarhorn:term:urgent:percent_full)
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsPoolFull
@@ -475,21 +384,16 @@ groups:
     expr: |-
       gjallarhorn:current{alertname=~"ZfsPoolMissing"}
         and on (job, instance) gjallarhorn_role_expected{role="zfs"} == 0
-      or gjallarhorn:current{alertname=~"ZfsPoolRemoved"}
-        and on (job, instance) zfs_up == 1
-      or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}
-        and on (job, instance) zfs_up == 1
-        unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
       or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}
         and on (job, instance) zfs_up == 1
         unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
       or gjallarhorn:current{alertname=~"ZfsPoolMissing"}
         and on (job, instance) zfs_up == 1
         unless on (job, instance, pool) zfs_pool_expected
-      or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolStalled|ZfsPoolCapacity|ZfsPoolFull"}
+      or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolStalled|ZfsPoolFull"}
         and on (job, instance) zfs_up == 1 and on (alertname, pool) ALERTS
         unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
-      or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}
+      or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsPoolFull"}
         and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
     labels:
       alert_group: gjallarhorn-zfs
@@ -498,15 +402,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -520,22 +424,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -544,33 +448,33 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
         + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -578,45 +482,45 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} - 1
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:evaluated
     expr: vector(time())
     labels:
-      alert_group: gjallarhorn-zfs
+      alert_group: gjallarhorn-zfs-urgent
 
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})) ^ 0
       )
       * on () group_left (interval) topk(
-        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
       ),
       # An id with a line break is quoted, as in the Watchdog alert.
       "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
@@ -704,22 +608,6 @@ groups:
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, missing pool alert cleared'
       runbook_url: /runbooks/ZfsPoolMissing
       summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported, its data is unavailable. Import it'
-
-  # ZfsPoolRemoved, from rules/source/essential/zfs.yaml
-  - alert: ZfsPoolRemoved
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolRemoved"}
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: info
-    annotations:
-      action: If it was a mistake, write nothing to its disks, and import it as the runbook says. That also works for a destroyed pool.
-      condition: time() - zfs_pool_removed_timestamp_seconds < 3600
-      description: '{{ $labels.pool }} was in use and is not any more. It is no longer watched, and not missed after a reboot.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool alert cleared'
-      runbook_url: /runbooks/ZfsPoolRemoved
-      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} was exported or destroyed. Nothing to do if that was you'
 
   # ZfsRedundancyExhausted, from rules/source/essential/zfs.yaml
   - alert: ZfsRedundancyExhausted
@@ -1060,6 +948,331 @@ groups:
         {{ stripPort $labels.instance }}: {{ $labels.class }} disk{{ range $info }} ({{ .Labels.name }}){{ end }} of pool {{ $labels.pool }} failed
         {{- if eq $labels.class "spare" }}, it cannot take over{{ end }}. Replace it
 
+  # ZfsPoolFull, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolFull
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: |-
+        {{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $holder = (first .).Labels.holder }}{{ end -}}
+        {{ $set := $labels.pool }}{{ range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
+        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
+        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`. The runbook says which must stay, and how to destroy the others{{ end }}.
+      condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
+      description: |-
+        The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
+        {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full alert cleared'
+      runbook_url: /runbooks/ZfsPoolFull
+      summary: |-
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
+        {{- reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
+- name: gjallarhorn-zfs
+  interval: 1m
+  rules:
+
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-zfs
+      alert_state: open
+
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by (alertname, severity, alert_id) (1, label_replace(
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
+      ))
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:term:percent_full
+    expr: |-
+      floor(100 * (
+        1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+        or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+        unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+      ))
+
+  - record: gjallarhorn:term:last_scrub
+    expr: |-
+      zfs_pool_last_scrub_completed_timestamp_seconds
+      or on (job, instance, pool)
+      (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
+      or on (job, instance, pool)
+      (
+        zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
+        unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
+      )
+
+  # ZfsPoolRemoved, from rules/source/essential/zfs.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        time() - zfs_pool_removed_timestamp_seconds < 3600,
+        "alert_id", "/", "job", "instance", "pool"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="ZfsPoolRemoved"}
+      and on (job, instance, pool) (zfs_pool_removed_timestamp_seconds or zfs_pool_state)
+    labels:
+      alert_group: gjallarhorn-zfs
+      alertname: ZfsPoolRemoved
+      severity: info
+
+  # ZfsResilverStalled, from rules/source/essential/zfs.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        zfs_scan_active{function="resilver"} == 1
+        and on (job, instance, pool)
+        max by (job, instance, pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0,
+        "alert_id", "/", "job", "instance", "pool"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="ZfsResilverStalled"}
+      and on (job, instance, pool) (
+        zfs_scan_active{function!="resilver"}
+        or zfs_scan_active{function="resilver"} == 0
+        or changes(zfs_scan_issued_bytes{function="resilver"}[15m]) > 0
+      )
+    labels:
+      alert_group: gjallarhorn-zfs
+      alertname: ZfsResilverStalled
+      severity: warning
+
+  # ZfsScrubOverdue, from rules/source/essential/zfs.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        floor((time() - (
+          gjallarhorn:term:last_scrub
+        )) / 86400) >= 35
+        unless on (job, instance, pool)
+        (
+          last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
+          unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
+        ),
+        "alert_id", "/", "job", "instance", "pool"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="ZfsScrubOverdue"}
+      and on (job, instance, pool) (gjallarhorn:term:last_scrub)
+    labels:
+      alert_group: gjallarhorn-zfs
+      alertname: ZfsScrubOverdue
+      severity: warning
+
+  # ZfsPoolCapacity, from rules/source/essential/zfs.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        gjallarhorn:term:percent_full >= 90
+        # What keeps it firing.
+        or on (job, instance, pool) (gjallarhorn:term:percent_full >= 90 - 2)
+        and on (job, instance, pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,
+        "alert_id", "/", "job", "instance", "pool"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="ZfsPoolCapacity"}
+      and on (job, instance, pool) (gjallarhorn:term:percent_full)
+    labels:
+      alert_group: gjallarhorn-zfs
+      alertname: ZfsPoolCapacity
+      severity: warning
+
+  - record: gjallarhorn:check
+    expr: |-
+      gjallarhorn:current{alertname=~"ZfsPoolRemoved"}
+        and on (job, instance) zfs_up == 1
+      or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}
+        and on (job, instance) zfs_up == 1
+        unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
+      or gjallarhorn:current{alertname=~"ZfsPoolCapacity"}
+        and on (job, instance) zfs_up == 1 and on (alertname, pool) ALERTS
+        unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
+      or gjallarhorn:current{alertname=~"ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity"}
+        and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
+    labels:
+      alert_group: gjallarhorn-zfs
+      alert_state: removed
+
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_join(
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+        "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
+      ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
+      )
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]),
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+        gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
+      )
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:labels
+    expr: |-
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
+      or on (alertname, severity, alert_id) (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+      ) unless ignoring (alert_id) gjallarhorn:alert:open
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
+      )
+      unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      or on (alertname, severity, alert_id) label_replace(
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
+        "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])))
+      * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
+    labels:
+      alert_group: gjallarhorn-zfs
+
+  # ZfsPoolRemoved, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolRemoved
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolRemoved"}
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: info
+    annotations:
+      action: If it was a mistake, write nothing to its disks, and import it as the runbook says. That also works for a destroyed pool.
+      condition: time() - zfs_pool_removed_timestamp_seconds < 3600
+      description: '{{ $labels.pool }} was in use and is not any more. It is no longer watched, and not missed after a reboot.'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool alert cleared'
+      runbook_url: /runbooks/ZfsPoolRemoved
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} was exported or destroyed. Nothing to do if that was you'
+
   # ZfsResilverStalled, from rules/source/essential/zfs.yaml
   - alert: ZfsResilverStalled
     expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted >= 10800
@@ -1119,29 +1332,4 @@ groups:
       runbook_url: /runbooks/ZfsPoolCapacity
       summary: |-
         {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
-        {{- reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
-
-  # ZfsPoolFull, from rules/source/essential/zfs.yaml
-  - alert: ZfsPoolFull
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: critical
-    annotations:
-      action: |-
-        {{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $holder = (first .).Labels.holder }}{{ end -}}
-        {{ $set := $labels.pool }}{{ range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
-        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
-        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
-        {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`. The runbook says which must stay, and how to destroy the others{{ end }}.
-      condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
-      description: |-
-        The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
-        {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full alert cleared'
-      runbook_url: /runbooks/ZfsPoolFull
-      summary: |-
-        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels }}Most is in {{ if ne .holder "data" }}{{ .holder }} of {{ end }}
         {{- reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}

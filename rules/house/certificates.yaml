@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-house-certificates
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -61,7 +62,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-house-certificates"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-house-certificates"}
         and on () certmanager_certificate_renewal_timestamp_seconds
     labels:
       alert_group: gjallarhorn-house-certificates

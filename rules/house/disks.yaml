@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-house-disks
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -80,7 +81,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-house-disks"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-house-disks"}
         and on (job, instance) smartctl_device
         unless on (job, instance, alert_subject) label_replace(smartctl_device{serial_number!=""}, "alert_subject", "$1", "serial_number", "(.*)")
         unless on (job, instance, device, alert_subject) smartctl_device

@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-house-kubernetes
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -112,7 +113,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="AppDown"} >= 900 and on (alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 60, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="AppDown"} >= 900 and on (alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 105, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="AppDown"}
       )
       and on (namespace, app) (gjallarhorn:term:ready_pods > 0)

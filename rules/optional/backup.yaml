@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-backup-optional
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -63,7 +64,7 @@ groups:
       )
       # The data that shows health.
       or (
-        label_replace(gjallarhorn:current{alertname="BackupCopiesMissing"} >= 3600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360, "alert_state", "clearing", "", "")
+        label_replace(gjallarhorn:current{alertname="BackupCopiesMissing"} >= 3600 and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 405, "alert_state", "clearing", "", "")
         or on (alert_id) gjallarhorn:current{alertname="BackupCopiesMissing"}
       )
       and on (asset) backup_asset_fresh_copies
@@ -75,7 +76,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-backup-optional"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"}
         and on () backup_target_info unless on (asset) backup_asset_needed_copies
         unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
     labels:

@@ -3,9 +3,10 @@
 #
 # An alert has two rules. The first, gjallarhorn:check, has its condition and says which data shows health. The second has its
 # texts, and fires when the fault has lasted for the given number of seconds. The other rules keep an alert firing while its data is
-# missing, also over a restart of Prometheus. Their order matters.
+# missing, also over a restart of Prometheus. Their order matters. Urgent alerts have a group of their own, without `interval`.
 groups:
 - name: gjallarhorn-quorum-optional
+  interval: 1m
   rules:
 
   - record: gjallarhorn:alert:open
@@ -87,7 +88,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-quorum-optional"}
+      gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"}
         and on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
         unless on (cluster) quorum_view_authority
         unless on () up{job=~".*gjallarhorn-exporter.*"} == 0

@@ -57,7 +57,7 @@ tests:
       - {series: 'node_filesystem_avail_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 1e9x10 stale}
     promql_expr_test:
       - {eval_time: 25m, expr: 'count by (alert_state) (gjallarhorn:alert:state{alertname="HostDiskFull"})', exp_samples: [{labels: '{alert_state="fault"}', value: 1}]}
-      - {eval_time: 30m, expr: 'count by (alert_state) (gjallarhorn:alert:state{alertname="HostDiskFull"})', exp_samples: [{labels: '{alert_state="healthy"}', value: 1}]}
+      - {eval_time: 31m, expr: 'count by (alert_state) (gjallarhorn:alert:state{alertname="HostDiskFull"})', exp_samples: [{labels: '{alert_state="healthy"}', value: 1}]}
       - {eval_time: 30m, expr: 'count by (job) (count_over_time(ALERTS{alertname="HostDiskFull"}[1h]))', exp_samples: [{labels: '{job="node"}', value: 1}]}
 
   - name: node_exporter is installed while the alert fires, and the host role dies

@@ -60,7 +60,7 @@ tests:
       - {series: 'smartctl_device_available_spare{job="smartctl",instance="thor:9633",device="nvme2"}', values: 4x60}
       - {series: 'smartctl_device_available_spare_threshold{job="smartctl",instance="thor:9633",device="nvme2"}', values: 10x60}
     alert_rule_test:
-      - {alertname: DiskFailing, eval_time: 4m, exp_alerts: []}
+      - {alertname: DiskFailing, eval_time: 3m, exp_alerts: []}
       - alertname: DiskFailing
         eval_time: 12m
         exp_alerts:

@@ -31,3 +31,29 @@ tests:
         exp_samples:
           - {labels: '{alertname="ExporterDown"}', value: 1}
           - {labels: '{alertname="Watchdog"}', value: 1}
+
+  - name: a group is no longer evaluated, and then again
+    interval: 1m
+    input_series:
+      - {series: 'gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}', values: 0+60x10 _x59 4200+60x10}
+      - {series: 'gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}', values: 0+60x80}
+      # A setting unloads these.
+      - {series: 'gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}', values: 0+60x10}
+      - {series: 'gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}', values: 0+60x10}
+    alert_rule_test:
+      - {alertname: RulesFailing, eval_time: 18m, exp_alerts: []}
+      - alertname: RulesFailing
+        eval_time: 19m
+        exp_alerts:
+          - exp_labels: {severity: warning, rule_group: gjallarhorn-backup}
+            exp_annotations:
+              summary: "prometheus: rules in gjallarhorn-backup have stopped. Load them again"
+              over: "prometheus: gjallarhorn-backup, failing rules alert cleared"
+              action: "See which rules are missing: `sudo gjallarhorn-router check`."
+              description: Their file or PrometheusRule is gone or was refused, so their alerts cannot fire.
+              condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
+              evidence: "fault 1140 1140 RulesFailing/warning///gjallarhorn-backup\ninterval 60"
+              runbook_url: /runbooks/RulesFailing
+      - {alertname: RulesFailing, eval_time: 70m, exp_alerts: []}
+    promql_expr_test:
+      - {eval_time: 69m, expr: 'count(ALERTS{alertname="RulesFailing"})', exp_samples: [{labels: '{}', value: 1}]}

@@ -133,6 +133,8 @@ rules() {
   cat deploy/debian/alerts.yaml ${more_settings:+"$more_settings"} >"$state/alerts.yaml"
   "$programs/gjallarhorn-router" alerts apply --config /dev/null --settings "$state/alerts.yaml" "$state/rules" >"$state/rules.log" 2>&1 ||
     broken rules
+  # A demonstration does not wait a minute for an evaluation.
+  sed -i '/^  interval: 1m$/d' "$state"/rules/*.yaml
 }
 
 # Starts everything after the exporters. HOST is the name of the machine with the router. Prometheus sends a firing alert again after

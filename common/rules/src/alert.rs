@@ -11,6 +11,7 @@ use crate::memory::{
 use crate::rule::Rule;
 use crate::source::{Alert, Group};
 use crate::template::Names;
+use crate::{INTERVAL, URGENT_INTERVAL};
 
 /// The most characters of the expression in the annotation `condition`.
 const LONGEST_CONDITION: usize = 300;
@@ -161,10 +162,16 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
     }
     let mut seen = current;
     if alert.clears_after.0 > 0 {
+        // The fault may have gone on for almost an interval after it was last seen.
+        let unseen = if group.is_urgent {
+            0
+        } else {
+            INTERVAL - URGENT_INTERVAL
+        };
         let recent = format!(
             "{} and on (alert_id) time() - {open} < {}",
             firing(&seen),
-            alert.clears_after.0
+            alert.clears_after.0 + unseen
         );
         seen = format!(
             "(\n  {}\n  or on (alert_id) {seen}\n)",

@@ -162,7 +162,8 @@ impl Catalogue {
 
     /// Adds the alerts of a source file.
     pub(crate) fn add(&mut self, set: &str, file: &str, text: &str) -> Result<()> {
-        for group in &yaml_serde::from_str::<source::File>(text)?.groups {
+        let groups = yaml_serde::from_str::<source::File>(text)?.groups;
+        for group in &Vec::from_iter(groups.iter().flat_map(source::Group::parts)) {
             for source in &group.rules {
                 let first = describe(set, file, source).with_context(|| source.name.clone())?;
                 let alert = self.alerts.entry(source.name.clone()).or_insert(first);

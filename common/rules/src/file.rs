@@ -16,7 +16,11 @@ impl File {
     pub(crate) fn text(&self, header: &str, catalogue: &Catalogue) -> Result<String> {
         let mut text = format!("{header}groups:\n");
         for group in &self.groups {
-            text += &format!("- name: {}\n  rules:\n", group.name);
+            text += &format!("- name: {}\n", group.name);
+            if let Some(interval) = &group.interval {
+                text += &format!("  interval: {interval}\n");
+            }
+            text += "  rules:\n";
             for rule in &group.rules {
                 text.push('\n');
                 let name = rule.alert.as_ref().or(rule.labels.get("alertname"));
@@ -40,5 +44,7 @@ impl File {
 #[derive(Deserialize)]
 pub(crate) struct Group {
     pub(crate) name: String,
+    /// `None` for the interval in the configuration of Prometheus.
+    pub(crate) interval: Option<String>,
     pub(crate) rules: Vec<Rule>,
 }

@@ -18,6 +18,7 @@ pub(crate) const LAST: &str = "gjallarhorn:last";
 pub(crate) const LASTED: &str = "gjallarhorn:alert:lasted";
 pub(crate) const VALUE: &str = "gjallarhorn:alert:value";
 pub(crate) const STATE: &str = "gjallarhorn:alert:state";
+pub(crate) const EVALUATED: &str = "gjallarhorn:alert:evaluated";
 pub(crate) const EVIDENCE: &str = "gjallarhorn:evidence";
 
 /// The names of all recorded series.
@@ -28,7 +29,7 @@ pub const RECORDED: &[&str] = &[
     VALUE,
     STATE,
     "gjallarhorn:alert:last_seen",
-    "gjallarhorn:alert:evaluated",
+    EVALUATED,
     CURRENT,
     HELD,
     LAST,
@@ -92,8 +93,10 @@ impl Memory {
     pub(crate) fn of(group: &Group) -> Result<Memory> {
         let mut memory: Memory = yaml_serde::from_str(include_str!("memory.yaml"))?;
         let moved = group.moved.join("|");
+        let (name, matchers) = (group.part_name(), group.matchers());
         let built_in = [
-            ("name", group.name.as_str()),
+            ("name", name.as_str()),
+            ("group", &matchers),
             ("memory", MEMORY),
             ("alert", KEY),
             ("moved_names", &moved),
@@ -107,8 +110,9 @@ impl Memory {
         }
         for rule in memory.before.iter_mut().chain(&mut memory.after) {
             rule.expr = names.fill(&rule.expr)?;
-            rule.labels
-                .insert("alert_group".to_owned(), group.name.clone());
+            let is_of_part = rule.record.as_deref() == Some(EVALUATED);
+            let label = if is_of_part { &name } else { &group.name };
+            rule.labels.insert("alert_group".to_owned(), label.clone());
         }
         Ok(memory)
     }

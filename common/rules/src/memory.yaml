@@ -6,8 +6,6 @@
 # `last_over_time(…[1ms])` selects what this evaluation has recorded. After a restart, Prometheus does not mark the series of its last run
 # as stale.
 terms:
-  # A pattern, because the chart puts the names of several groups here.
-  group: alert_group=~"${name}"
   key: (alertname, severity, alert_key)
   open: gjallarhorn:alert:open{${group}}
   current: gjallarhorn:current{${group}}
@@ -177,6 +175,7 @@ after:
         and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on ${alert} ${open}
 
+  # RulesFailing misses a group by this. Where groups are joined, each keeps its own.
   - record: gjallarhorn:alert:evaluated
     expr: vector(time())
 

@@ -32,7 +32,11 @@ pub fn rule_file(
         }
         if !rules.is_empty() {
             let name = group.name.replacen("gjallarhorn-", GROUP_PREFIX, 1);
-            groups.push(Group { name, rules });
+            groups.push(Group {
+                name,
+                interval: None,
+                rules,
+            });
         }
     }
     if groups.is_empty() {

@@ -24,7 +24,7 @@ const HAS_NODE: &str = "__node__!=\"\"";
 const ANY_NODE: &str = "__node__=~\".*\"";
 
 /// `rules/source/README.md` describes the keys.
-#[derive(Default, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Router {
     explains: Vec<Relation>,
@@ -34,7 +34,7 @@ pub(crate) struct Router {
     explains_no_data: Option<u8>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Other {
     alerts: Vec<String>,
@@ -42,7 +42,7 @@ struct Other {
     router: Router,
 }
 
-#[derive(Default, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of the format")]
 struct Relation {
@@ -62,7 +62,7 @@ struct Relation {
     router_only: bool,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Wait {
     #[serde(rename = "for")]

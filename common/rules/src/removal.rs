@@ -69,7 +69,7 @@ fn clauses(group: &Group, alert: &Alert) -> Result<Vec<String>> {
 /// Selects the open alerts of these rules.
 fn selector(group: &Group, alerts: &[&Alert]) -> String {
     if alerts.len() == group.rules.len() {
-        return format!("{CURRENT}{{alert_group=\"{}\"}}", group.name);
+        return format!("{CURRENT}{{{}}}", group.matchers());
     }
     let has_every_severity = |alert: &&Alert| {
         alerts.iter().filter(|one| one.name == alert.name).count() == group.severities(alert)

@@ -1,6 +1,6 @@
 //! The format of the files in `rules/source`. Its README describes the keys.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
@@ -11,6 +11,8 @@ use crate::shown::{Graph, Placeholder};
 pub const SEVERITIES: [&str; 3] = ["critical", "warning", "info"];
 /// The start of the name of a recorded term.
 pub(crate) const TERM: &str = "gjallarhorn:term:";
+/// The end of the name of a group with urgent alerts.
+pub(crate) const URGENT: &str = "-urgent";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -18,7 +20,7 @@ pub(crate) struct File {
     pub(crate) groups: Vec<Group>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Group {
     pub(crate) name: String,
@@ -40,16 +42,62 @@ pub(crate) struct Group {
     /// The alerts of any group that the last release had in another one.
     #[serde(skip, default = "crate::memory::moved")]
     pub(crate) moved: &'static [&'static str],
+    /// Of one of the [`Group::parts`]: whether it has the urgent alerts.
+    #[serde(skip)]
+    pub(crate) is_urgent: bool,
+    /// Of one of the [`Group::parts`]: the names of the urgent alerts.
+    #[serde(skip)]
+    urgent: BTreeSet<String>,
 }
 
 impl Group {
+    /// Its urgent alerts and its others, which Prometheus evaluates at different intervals. A part
+    /// without alerts is left out.
+    pub(crate) fn parts(&self) -> Vec<Group> {
+        let urgent = self.rules.iter().filter(|alert| alert.urgent);
+        let urgent = BTreeSet::from_iter(urgent.map(|alert| alert.name.clone()));
+
+        let mut parts = Vec::new();
+        for is_urgent in [true, false] {
+            let mut rules = self.rules.clone();
+            rules.retain(|alert| urgent.contains(&alert.name) == is_urgent);
+            if !rules.is_empty() {
+                parts.push(Group {
+                    rules,
+                    is_urgent,
+                    urgent: urgent.clone(),
+                    ..self.clone()
+                });
+            }
+        }
+        parts
+    }
+
+    /// The name of this part in Prometheus.
+    pub(crate) fn part_name(&self) -> String {
+        let ending = if self.is_urgent { URGENT } else { "" };
+        format!("{}{ending}", self.name)
+    }
+
+    /// Selects the recorded series of this part. Both parts write the same `alert_group`, so an
+    /// alert stays open when it becomes urgent, or is no longer.
+    pub(crate) fn matchers(&self) -> String {
+        let urgent = self.urgent.iter().map(String::as_str).collect();
+        matchers(&[&self.name], urgent, self.is_urgent)
+    }
+
+    /// The series of a recorded term. Each part records its own: after a start of Prometheus,
+    /// either may be evaluated first.
+    pub(crate) fn series_of(&self, term: &str) -> String {
+        let part = if self.is_urgent { "urgent:" } else { "" };
+        format!("{TERM}{part}{term}")
+    }
+
     /// What stands for each term: its text, or the name of its series.
     pub(crate) fn all_terms(&self) -> impl Iterator<Item = (String, String)> {
-        self.terms.clone().into_iter().chain(
-            self.recorded
-                .iter()
-                .map(|name| (name.clone(), format!("{TERM}{name}"))),
-        )
+        let recorded = self.recorded.iter();
+        let recorded = recorded.map(|name| (name.clone(), self.series_of(name)));
+        self.terms.clone().into_iter().chain(recorded)
     }
 
     /// How many rules have the name of this one.
@@ -61,7 +109,19 @@ impl Group {
     }
 }
 
-#[derive(Deserialize)]
+/// Selects the recorded series of some groups: those of their urgent alerts, or the others.
+pub(crate) fn matchers(groups: &[&str], urgent: BTreeSet<&str>, is_urgent: bool) -> String {
+    let of_groups = format!("alert_group=~\"{}\"", groups.join("|"));
+    if urgent.is_empty() {
+        return of_groups;
+    }
+
+    let operator = if is_urgent { "=~" } else { "!~" };
+    let names = Vec::from_iter(urgent).join("|");
+    format!("{of_groups},alertname{operator}\"{names}\"")
+}
+
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Alert {
     #[serde(rename = "alert")]
@@ -70,6 +130,10 @@ pub(crate) struct Alert {
     pub(crate) numbers: BTreeMap<String, f64>,
     #[serde(default)]
     pub(crate) settings: Settable,
+    /// Evaluated at Prometheus' own interval, and not once a minute. Of an alert with two
+    /// severities, the first rule has it.
+    #[serde(default)]
+    pub(crate) urgent: bool,
     #[serde(rename = "for", default)]
     pub(crate) wait: Span,
     /// The fault.
@@ -125,7 +189,7 @@ pub(crate) struct Settable {
     pub(crate) backup_label: Option<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Labels {
     pub(crate) severity: String,

@@ -359,7 +359,7 @@ groups:
         backup_left_out_targets
         or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})
       ) > 0
-    for: 15m
+    for: 14m
     labels:
       severity: warning
     annotations:

@@ -146,7 +146,7 @@ groups:
         ))
         or on (job, instance, device) group by (job, instance, device) ((smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))
       )
-    for: 5m
+    for: 4m
     labels:
       severity: warning
     annotations:

@@ -302,11 +302,17 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
-      description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
-      over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared'
+      action: |-
+        {{ if $labels.instance }}Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
+        {{- else }}See which rules are missing: `sudo gjallarhorn-router check`.{{ end }}
+      description: |-
+        {{ if $labels.instance }}Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
+        {{- else }}Their file or PrometheusRule is gone or was refused, so their alerts cannot fire.{{ end }}
+      over: '{{ stripPort (or $labels.instance "prometheus") }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared'
       runbook_url: /runbooks/RulesFailing
-      summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be missing. Read the log of Prometheus'
+      summary: |-
+        {{ with $labels.instance }}{{ stripPort . }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be missing. Read the log of Prometheus
+        {{- else }}prometheus: rules in {{ $labels.rule_group }} have stopped. Load them again{{ end }}
 
   # Watchdog, from rules/source/essential/watching.yaml
   - alert: Watchdog

@@ -655,7 +655,8 @@ groups:
 
       - alert: BackupsLeftOut
         # The number of targets and items that these rules cannot judge. An item without its deadline lacks the other series too.
-        for: 15m
+        # A minute less than SeriesLeftOut, which it explains.
+        for: 14m
         expr: |-
           sum by (job, instance) (
             backup_left_out_targets

@@ -24,6 +24,7 @@ groups:
       unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
     rules:
       - alert: LeaderFlapping
+        urgent: true
         numbers: {elections: 4}
         settings: {threshold: elections, limits: {elections: 2 to 100 elections in 15 min}}
         # Each restart of a node may cause an election, as in an upgrade.
@@ -53,6 +54,7 @@ groups:
           runbook_url: /runbooks/LeaderFlapping
 
       - alert: SplitView
+        urgent: true
         for: 30s
         expr: |-
           count by (cluster) (count by (cluster, member) (
@@ -218,6 +220,7 @@ groups:
           runbook_url: /runbooks/CertMismatch
 
       - alert: StoreCorrupt
+        urgent: true
         for: 5m
         expr: quorum_store_corrupt_files > 0
         identity: [job, instance]
@@ -239,6 +242,7 @@ groups:
           runbook_url: /runbooks/StoreCorrupt
 
       - alert: StoreGap
+        urgent: true
         for: 5m
         expr: quorum_store_gaps > 0
         identity: [job, instance]
@@ -288,6 +292,7 @@ groups:
           runbook_url: /runbooks/IdentityBroken
 
       - alert: AioExhausted
+        urgent: true
         numbers: {percent: 90}
         settings: {threshold: percent, limits: {percent: 10 to 100 % in use}}
         for: 5m

@@ -297,8 +297,8 @@ groups:
 
       - alert: DiskFailing
         # The disk's own verdict, or a NVMe disk that has used up its spare blocks, is unreliable or read-only (bits 2 and 3). Bit 1 is only
-        # heat. smartctl_exporter leaves out disks that sleep: then there is no data.
-        for: 5m
+        # heat. smartctl_exporter leaves out disks that sleep: then there is no data. A minute less than DiskBadSectors, which it explains.
+        for: 4m
         expr: |-
           group by (job, instance, device) (
             smartctl_device_smart_status == 0

@@ -131,6 +131,7 @@ groups:
 
       - alert: MainsLost
         # A UPS that measures the runtime of its battery (CAL) is on battery on purpose.
+        urgent: true
         for: 30s
         expr: |-
           ${on_battery}
@@ -158,6 +159,7 @@ groups:
 
       - alert: UpsBatteryLow
         # After a power cut the battery is low too, but is being charged.
+        urgent: true
         expr: |-
           max by (ups) (${is_low}) == 1
           and
@@ -215,6 +217,7 @@ groups:
 
       - alert: UpsNotProtecting
         # Some models say OFF or BYPASS for seconds during their self-test. The value is 3 for OFF, 2 for BYPASS and 1 for OVER.
+        urgent: true
         for: 5m
         expr: |-
           max by (ups) (
@@ -248,6 +251,7 @@ groups:
           runbook_url: /runbooks/UpsNotProtecting
 
       - alert: UpsSilent
+        urgent: true
         for: 5m
         expr: house_ups_up == 0
         identity: [job, instance, ups]

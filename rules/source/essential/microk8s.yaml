@@ -52,6 +52,7 @@ groups:
     rules:
       - alert: KubernetesDown
         # As long as QuorumLost: the upgrade of a single node ends by itself.
+        urgent: true
         for: 5m
         clears_after: 30s
         expr: |-
@@ -91,6 +92,7 @@ groups:
 
       - alert: ApiServerDown
         # `instance` is for the maintenance of that host, and for the alerts that this one explains.
+        urgent: true
         for: 5m
         clears_after: 30s
         expr: |-

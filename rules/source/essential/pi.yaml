@@ -33,6 +33,7 @@ groups:
       - alert: PiUnderVoltage
         # The value is the number of drops in ten minutes; 0 means that the voltage was low the whole time. `floor` because
         # increase() extrapolates to the whole window.
+        urgent: true
         clears_after: 5m
         expr: |-
           floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0

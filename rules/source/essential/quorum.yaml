@@ -100,6 +100,7 @@ groups:
     rules:
       - alert: SeparateCluster
         # Without `instance` it is about several clusters of several nodes.
+        urgent: true
         settings: {needed: other alerts learn from it which nodes do not belong to the cluster}
         for: 15m
         expr: |-
@@ -142,6 +143,7 @@ groups:
 
       - alert: QuorumLost
         # Five minutes: a reboot or an automatic update of the only voter of a small cluster ends by itself. Pods keep running.
+        urgent: true
         for: 5m
         clears_after: 30s
         expr: |-
@@ -205,6 +207,7 @@ groups:
 
       - alert: EtcdAlarm
         # It never ends by itself, but k3s disarms alarms after a defragmentation at its start.
+        urgent: true
         for: 1m
         clears_after: 30s
         expr: max by (cluster, alarm) (quorum_alarm) == 1
@@ -538,6 +541,7 @@ groups:
       - alert: StoreFrozen
         # A running Kubernetes renews its leases every ten seconds, so a log that has not grown for a minute accepts no writes,
         # however many voters answer. Only with a leader: without one QuorumLost fires.
+        urgent: true
         for: 1m
         clears_after: 30s
         expr: |-

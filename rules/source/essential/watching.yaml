@@ -66,6 +66,19 @@ groups:
       source_answers: |-
         gjallarhorn_source_blocked_seconds
         and on (job, instance, role, source, item) gjallarhorn_source_up
+      failing_rules: |-
+        sum by (job, instance, rule_group) (
+          (increase(prometheus_rule_evaluation_failures_total[3m]) or idelta(prometheus_rule_evaluation_failures_total[5m]))
+          and prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}
+        ) > 0
+      # When each group was last evaluated. Those that a setting can unload are left out.
+      groups_evaluated: |-
+        max by (rule_group) (label_replace(
+          last_over_time(gjallarhorn:alert:evaluated{alert_group!~".*-optional.*|.*-house-(hosts|kubernetes|watchers)"}[30m]),
+          "rule_group", "$1", "alert_group", "(.*)"
+        ))
+      # In place of the clock, so that a group has two minutes after a start of Prometheus.
+      earlier_evaluation: scalar(max(last_over_time(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[30m] offset 2m)))
       id: >-
         {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
     recorded: [usual_name]
@@ -311,6 +324,7 @@ groups:
 
       - alert: SourceBlocked
         # A kernel call that does not return. Pools that stall do this too; ZfsPoolStalled then inhibits this.
+        urgent: true
         numbers: {seconds: 60}
         settings: {threshold: seconds, limits: {seconds: 10 to 3600 seconds without an answer}}
         roles: [zfs]
@@ -372,6 +386,7 @@ groups:
         # every source. A board or node lacks some by its model, and what it never had is not missed. Nor is the Pi's device
         # for root, /dev/vcio, where /dev/vcio_gencmd can be read. Backups have BackupUnreadable, which names the target,
         # and SmartReadingOld names the disk.
+        urgent: true
         numbers: {seconds: 300, missed_reads: 3}
         settings:
           threshold: seconds
@@ -538,17 +553,19 @@ groups:
       - alert: RulesFailing
         # Needs Prometheus to scrape itself. A rule that cannot be evaluated never fires. The window is shorter than the wait, so that a
         # failure that is over does not ring later. With rare scrapes it may have only one sample, and then the last two count.
+        # The second part finds a group that is no longer evaluated, without `instance`. The Watchdog proves the group of this rule.
+        urgent: true
         for: 5m
         expr: |-
-          sum by (job, instance, rule_group) (
-            (increase(prometheus_rule_evaluation_failures_total[3m]) or idelta(prometheus_rule_evaluation_failures_total[5m]))
-            and prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}
-          ) > 0
+          ${failing_rules}
+          or ${groups_evaluated} < ${earlier_evaluation} - 90
+        plain: ${failing_rules}
         condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
         identity: [job, instance, rule_group]
         healthy: |-
           prometheus_rule_evaluation_failures_total
           and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 2m
+          or ${groups_evaluated}
         removed: |-
           on (job, instance) prometheus_rule_evaluation_failures_total
           unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total
@@ -557,20 +574,24 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be
+            {{ with $labels.instance }}{{ stripPort . }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be
             missing. Read the log of Prometheus
+            {{- else }}prometheus: rules in {{ $labels.rule_group }} have stopped. Load them again{{ end }}
           over: >-
-            {{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared
+            {{ stripPort (or $labels.instance "prometheus") }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared
           action: >-
-            Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
+            {{ if $labels.instance }}Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
+            {{- else }}See which rules are missing: `sudo gjallarhorn-router check`.{{ end }}
           description: >-
-            Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
+            {{ if $labels.instance }}Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
+            {{- else }}Their file or PrometheusRule is gone or was refused, so their alerts cannot fire.{{ end }}
           runbook_url: /runbooks/RulesFailing
 
       - alert: Watchdog
         # Always fires. The router uses it as a heartbeat and raises an alert when it stops. Alertmanager sends nothing when only an
         # annotation changes, and nothing about a silenced alert, so `evidence` lists the alerts that have no data, and those that have
         # ended. There may be hundreds of info alerts: 1e10 is added to a time, and taken away again, to sort them last.
+        urgent: true
         settings: {fixed: the router learns from it that alerts arrive}
         expr: vector(1)
         identity: []

@@ -163,6 +163,7 @@ groups:
     rules:
       - alert: ZfsPoolSuspended
         # Read at each scrape without a lock, so it fires even while every `zpool` command hangs.
+        urgent: true
         expr: zfs_pool_state{state="suspended"} == 1
         identity: [job, instance, pool]
         healthy: |-
@@ -202,6 +203,7 @@ groups:
         # The second part is a pool that failed to open at boot: the kernel calls it "transitioning" from then on. An import in
         # progress has the same state, but its disks are there. The third part is for a pool without a report, because the exporter
         # may not open /dev/zfs or the import hangs: an import takes seconds, seldom minutes.
+        urgent: true
         numbers: {opening_minutes: 10}
         settings: {limits: {opening_minutes: 1 to 120 minutes to open a pool}}
         expr: |-
@@ -261,6 +263,7 @@ groups:
       - alert: ZfsPoolStalled
         # Disks that neither answer nor fail: the pool says ONLINE and counts no error. A slow pool may need minutes for a write too,
         # but its requests finish. An exporter before 0.4.0 has only the time of the write.
+        urgent: true
         numbers: {seconds: 60}
         settings: {threshold: seconds, limits: {seconds: 10 to 3600 seconds for a write}}
         for: 1m
@@ -290,6 +293,7 @@ groups:
       - alert: ZfsPoolMissing
         # `== 0` means that the exporter looked and the pool was not there; a failed read gives no sample.
         # Five minutes: a pool may be imported late after a boot. One that was exported or destroyed has ZfsPoolRemoved.
+        urgent: true
         for: 5m
         expr: zfs_pool_imported == 0
         identity: [job, instance, pool]
@@ -344,6 +348,7 @@ groups:
       - alert: ZfsRedundancyExhausted
         # One alert for each top-level vdev: Alertmanager does not send a changed text, so the disk of a second vdev would not be told.
         # Detaching the failed disk ends the alert.
+        urgent: true
         expr: |-
           min by (job, instance, pool, vdev) (
             ${redundancy}
@@ -403,6 +408,7 @@ groups:
         # does not send again when only the text changes, so the first message would never get its number. Therefore a pool that
         # has just become degraded waits up to a minute for its report, and 15 s more for all of it.
         # An import takes a faulted disk back and makes the pool ONLINE, which is no recovery.
+        urgent: true
         for: 15s
         expr: |-
           zfs_pool_state{state="degraded"} == 1
@@ -477,6 +483,7 @@ groups:
       - alert: ZfsDataErrors
         # The kernel counts damaged blocks, several to a file; only root may list the files.
         # It also counts the writes that a suspended pool holds, until the resilver after `zpool clear` has ended.
+        urgent: true
         expr: zfs_pool_data_errors > 0 unless on (job, instance, pool) max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1
         condition: zfs_pool_data_errors > 0
         while: zfs_pool_data_errors > 0
@@ -506,6 +513,7 @@ groups:
       - alert: ZfsErrorsOnMostDisks
         # More than half of the disks, and at least three: both sides of a mirror may well be worn out together. It does not wait, so that
         # it comes before the alerts about each disk.
+        urgent: true
         expr: |-
           count by (job, instance, pool) (${disk_errors} > 0 and on (job, instance, pool, vdev) ${pool_disks}) >= 3
           > count by (job, instance, pool) (${pool_disks}) / 2
@@ -540,6 +548,7 @@ groups:
         # Only disks in use: errors of a disk that was taken out belong to ZfsPoolDegraded. Two minutes let zed take it out first.
         # One that ZFS has marked has the label `state`, by which ZfsPoolDegraded explains it.
         # Fires until the errors are cleared, as in `zpool status`, or the disk is replaced. Errors that an import has reset stay until a scrub.
+        urgent: true
         for: 2m
         expr: |-
           (
@@ -606,6 +615,7 @@ groups:
 
       - alert: ZfsDiskDropped
         # zed brings such a disk back by itself. It waits as long as the errors of the disk, which it lists.
+        urgent: true
         for: 2m
         expr: zfs_disk_drops > 0
         identity: [job, instance, pool, guid]
@@ -632,6 +642,7 @@ groups:
       - alert: ZfsDiskSlow
         # ZFS counts what took longer than 30 s (`zio_slow_io_ms`). A healthy disk does not do that even once.
         # It waits as long as ZfsDeviceErrors, which explains it.
+        urgent: true
         for: 2m
         expr: |-
           (
@@ -688,6 +699,7 @@ groups:
 
       - alert: ZfsSpareFailed
         # The pool stays ONLINE, and nobody notices until the spare is needed. A spare that is in use says `spared`.
+        urgent: true
         for: 5m
         expr: |-
           max by (job, instance, pool, vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
@@ -858,6 +870,7 @@ groups:
         # Critical only if writes fail before the morning, or fail already: what is left, less what 12 hours take at the rate of the
         # last 6. A pool that has been 95 % full for months has ZfsPoolCapacity. Where the exporter cannot read what is available,
         # the reserve of ZFS is reckoned: 1/32 of the pool, at most 128 GiB.
+        urgent: true
         numbers: {percent: 95, clears_below_by: 1, hours: 12}
         settings: {threshold: percent, limits: {percent: 10 to 100 % full, hours: 1 to 168 hours until it is full}}
         for: 5m

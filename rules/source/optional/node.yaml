@@ -18,6 +18,9 @@ groups:
         removed: ${check_ignored}
         tile: is not set up for Kubernetes
         placeholders: {NODE: host_name}
+        router:
+          # Its cause waits as long, in another group.
+          waits_for_cause: [{for: 1m}]
         labels:
           severity: warning
         annotations:

@@ -164,6 +164,7 @@ groups:
 
       # For those who want to know in the morning why a node was down at night.
       - alert: PiResetByPower
+        urgent: true
         numbers: {seconds: 3600}
         expr: |-
           max by (job, instance, cause) (rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"}) == 1
@@ -235,6 +236,8 @@ groups:
         tile: voltage drops are not counted
         placeholders: {NODE: host_name}
         router:
+          # Its cause waits as long, in another group.
+          waits_for_cause: [{for: 1m}]
           explained_by:
             - {alerts: [SourceBlocked, SourceLost], same: [instance, role, source]}
             - {alerts: [SourceStale], same: [instance, role, source]}

@@ -23,6 +23,8 @@ groups:
         healthy: quorum_voters_online and on (cluster) quorum_members_online
         tile: too few voters
         router:
+          # Its cause waits as long, in another group.
+          waits_for_cause: [{for: 1m}]
           explained_by:
             - {alerts: [QuorumNoTolerance], same: [cluster]}
             - {alerts: [HaNotEnabled], same: [cluster]}
@@ -64,6 +66,8 @@ groups:
           value: min(quorum_store_free_bytes{@})
           threshold: clamp_min(min(quorum_store_size_bytes{@}) * ${percent} / 100, ${mebibytes} * 2^20)
         router:
+          # Its cause waits as long, in another group.
+          waits_for_cause: [{for: 1m}]
           explained_by:
             - {alerts: [VoterLagging], same: [cluster, instance]}
         labels:

@@ -104,3759 +104,26 @@ metadata:
     app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-datasets
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-datastore
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-host-health
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-hosts
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-house
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-microk8s
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-node
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-pi
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-prometheus
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-quorum
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
   groups:
     -
-      name: gjallarhorn-quorum
+      interval: 1m
+      name: gjallarhorn-backup
       rules:
       - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
         labels: {}
         record: gjallarhorn:held
       - expr: |
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])and gjallarhorn:alert:open)
-        labels: {}
-        record: gjallarhorn:last
-      - expr: |
-          label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)>86400,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="CertificateNotRenewed"}and on(exported_namespace,namespace,name)(certmanager_certificate_renewal_timestamp_seconds)
-        labels:
-          alert_group: gjallarhorn-house-certificates
-          alertname: CertificateNotRenewed
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-house-certificates"}and on()certmanager_certificate_renewal_timestamp_seconds
-        labels:
-          alert_group: gjallarhorn-house-certificates
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(group by(exported_namespace,name)(flux_resource_info{ready=~"False|Unknown",suspended!="True"}or gotk_resource_info{ready=~"False|Unknown",suspended!="true"}),"alert_id","/","exported_namespace","name")or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alertname: FluxStuck
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(name)(argocd_app_info{autosync_enabled="true",sync_status!="Synced"})==1,"alert_id","/","name")or gjallarhorn:current{alertname="ArgoAppStuck"}and on(name)(argocd_app_info{sync_status="Synced"})
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alertname: ArgoAppStuck
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"})==-1,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="SealedSecretFailed"}and on(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"}==1)
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alertname: SealedSecretFailed
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"FluxStuck"}and on()(flux_resource_info or gotk_resource_info)unless on(exported_namespace,name)(flux_resource_info{suspended!="True"}or gotk_resource_info{suspended!="true"})or gjallarhorn:current{alertname=~"ArgoAppStuck"}and on()argocd_app_info or gjallarhorn:current{alertname=~"SealedSecretFailed"}and on()sealed_secrets_controller_condition_info unless on(exported_namespace,namespace,name)sealed_secrets_controller_condition_info
-        labels:
-          alert_group: gjallarhorn-house-gitops
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5 or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5+1)and on(job)gjallarhorn:held{alertname="MinioFull"}>=1800,"alert_id","/","job")or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
-        labels:
-          alert_group: gjallarhorn-house-stores
-          alertname: MinioFull
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)>0,"alert_id","/","job")or gjallarhorn:current{alertname="MinioDriveOffline"}and on(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count)
-        labels:
-          alert_group: gjallarhorn-house-stores
-          alertname: MinioDriveOffline
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-house-stores"}and on()up unless on(job)up
-        labels:
-          alert_group: gjallarhorn-house-stores
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m])))-scalar(sum(resets(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[15m]))or vector(0))>=4,"alert_id","/","cluster")or gjallarhorn:current{alertname="LeaderFlapping",alert_group!~".*-optional"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: LeaderFlapping
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1 or on(cluster)max by(cluster)(quorum_leaders_claimed)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="SplitView",alert_group!~".*-optional"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: SplitView
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(quorum_peer_up==0 and on(cluster,peer)max by(cluster,peer)(quorum_peer_up)==1 or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"}>=600,"alert_id","/","job","instance","cluster","peer")or gjallarhorn:current{alertname="PartialPartition",alert_group!~".*-optional"}and on(job,instance,cluster,peer)(quorum_peer_up)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: PartialPartition
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster,node)(quorum_peer_table_differs)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RoleTableDiffers",alert_group!~".*-optional"}and on(cluster,node)(quorum_peer_table_differs)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: RoleTableDiffers
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: RemovedNodeRunning
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)max by(cluster)(quorum_failure_domains)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="DomainNotTolerated",alert_group!~".*-optional"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: DomainNotTolerated
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="CertMismatch",alert_group!~".*-optional"}and on(cluster)(quorum_certificate_info unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance)up unless on(instance)quorum_certificate_info))
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: CertMismatch
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(quorum_store_corrupt_files>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreCorrupt",alert_group!~".*-optional"}and on(job,instance)(quorum_store_corrupt_files)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: StoreCorrupt
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(quorum_store_gaps>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreGap",alert_group!~".*-optional"}and on(job,instance)(quorum_store_gaps)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: StoreGap
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(quorum_identity_ok==0,"alert_id","/","job","instance","check")or gjallarhorn:current{alertname="IdentityBroken",alert_group!~".*-optional"}and on(job,instance,check)(quorum_identity_ok)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: IdentityBroken
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor(100*host_aio_requests/host_aio_requests_max)>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: AioExhausted
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])<90)
-        labels:
-          alert_group: gjallarhorn-datastore
-          alertname: DqliteCpuHigh
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-datastore"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"DomainNotTolerated"}and on(cluster)(max by(cluster)(quorum_failure_domains)==1)or gjallarhorn:current{alertname=~"RoleTableDiffers"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"PartialPartition"}and on(job,instance)quorum_peer_up
-        labels:
-          alert_group: gjallarhorn-datastore
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: KubernetesDown
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: ApiServerDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: NodeNotReady
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: KubeNodeDrained
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: UpgradeUnfinished
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: VersionSkewUnsupported
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: NodeListMismatch
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alertname: NodeRoleLabelWrong
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable unless on(node)kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
-        labels:
-          alert_group: gjallarhorn-microk8s
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(node_conformity_ok{check="swap_off"}==0 or on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)node_conformity_ok{check=~"swap_off|swap_stays_off"}==0)and on(job,instance)gjallarhorn:held{alertname="NodeSwapOn"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"}or node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1))
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeSwapOn
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check)node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeHostnameMismatch
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeMemoryCgroupOff
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(node_conformity_ok{check="swap_stays_off"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"})
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeSwapWillReturn
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join(count by(machine_id_hash)(group by(instance,machine_id_hash)(node_conformity_info{machine_id_hash!=""}))>1,"alert_id","/","machine_id_hash")or gjallarhorn:current{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and on()node_conformity_info{machine_id_hash!=""}unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up unless on(instance)node_conformity_info{machine_id_hash!=""})
-        labels:
-          alert_group: gjallarhorn-node
-          alertname: NodeMachineIdDuplicate
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"NodeMachineIdDuplicate"}and on()up unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up)or gjallarhorn:current{alertname=~"NodeSwapOn|NodeHostnameMismatch|NodeMemoryCgroupOff|NodeSwapWillReturn"}and on(job,instance)node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
-        labels:
-          alert_group: gjallarhorn-node
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: last_over_time(quorum_members[1d])
-        record: gjallarhorn:term:members_today
-      - expr: |
-          count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info)))>1
-        record: gjallarhorn:term:clusters
-      - expr: |
-          quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
-        record: gjallarhorn:term:index_now
-      - expr: |
-          label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1
-        record: gjallarhorn:term:growth_of_logs
-      - expr: |
-          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: SeparateCluster
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0 or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: QuorumLost
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: EtcdAlarm
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: QuorumNoTolerance
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2 or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: HaNotEnabled
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: HaStatusLies
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(quorum_voters_online)<on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: VoterDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: GhostMember
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: CertExpiring
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: VoterLagging
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
-        labels:
-          alert_group: gjallarhorn-quorum
-          alertname: StoreFrozen
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
-        labels:
-          alert_group: gjallarhorn-quorum
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
-        labels: {}
-        record: gjallarhorn:fault
-      - expr: |
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
-        labels: {}
-        record: gjallarhorn:alert:observed
-      - expr: |
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])^0*time()-86400
-        labels: {}
-        record: gjallarhorn:labels
-      - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)",alert_state="fault"}[1ms])))
-        labels: {}
-        record: gjallarhorn:alert:lasted
-      - expr: |
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
-        labels: {}
-        record: gjallarhorn:alert:value
-      - expr: |
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"},"alert_state","no_data","","")
-        labels: {}
-        record: gjallarhorn:alert:state
-      - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}
-        labels: {}
-        record: gjallarhorn:alert:last_seen
-      - expr: vector(time())
-        labels:
-          alert_group: gjallarhorn-quorum
-        record: gjallarhorn:alert:evaluated
-      - expr: |
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-gitops|house-stores|datastore|microk8s|node|quorum)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
-        labels: {}
-        record: gjallarhorn:evidence
-      - alert: CertificateNotRenewed
-        annotations:
-          action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{or $labels.exported_namespace
-            $labels.namespace}} describe certificate {{$labels.name}}`.'
-          condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds)
-            > 86400
-          description: cert-manager tries again and again, and fails. Most often the DNS
-            entry or the token of the DNS provider has changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertificateNotRenewed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate
-            alert cleared'
-          runbook_url: /runbooks/CertificateNotRenewed
-          summary: |-
-            {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with
-            query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}>0)-time())/86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end}}. Run kubectl get challenges -A
-        expr: |
-          gjallarhorn:alert:value{alertname="CertificateNotRenewed"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: FluxStuck
-        annotations:
-          action: 'Read the reason in the row that is not ready: `flux get all -A`.'
-          condition: group by (exported_namespace, name) (flux_resource_info{ready=~"False|Unknown",suspended!="True"}
-            or gotk_resource_info{ready=~"False|Unknown",suspended!="true"})
-          description: The cluster keeps running as it was.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="FluxStuck",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux alert cleared'
-          runbook_url: /runbooks/FluxStuck
-          summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it,
-            changes in Git have no effect. Run flux get all -A'
-        expr: gjallarhorn:alert:value{alertname="FluxStuck"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ArgoAppStuck
-        annotations:
-          action: 'Read the reason: `argocd app get {{$labels.name}}`, or open the app in
-            Argo CD.'
-          condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"})
-            == 1
-          description: The cluster keeps running as it was.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.name}}: Argo CD alert cleared'
-          runbook_url: /runbooks/ArgoAppStuck
-          summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect.
-            Run argocd app get {{$labels.name}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="ArgoAppStuck"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SealedSecretFailed
-        annotations:
-          action: 'Encrypt it again with `kubeseal`. If all secrets fail after a new installation,
-            restore the old key instead: the runbook says how.'
-          condition: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"})
-            == -1
-          description: The app that needs this secret keeps the old value, or does not start.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SealedSecretFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: sealed
-            secret alert cleared'
-          runbook_url: /runbooks/SealedSecretFailed
-          summary: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}:
-            this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
-        expr: |
-          gjallarhorn:alert:value{alertname="SealedSecretFailed"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: MinioFull
-        annotations:
-          action: 'See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups
-            with the tool that made them.'
-          condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
-            or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes)
-            < 5
-          description: Whatever is stored there cannot be written when it is full.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.job}}: full MinIO alert cleared'
-          runbook_url: /runbooks/MinioFull
-          summary: '{{$labels.job}}: MinIO is {{range query (printf "vector(100 - %f)" $value)}}{{printf
-            "%.0f" .Value}}{{end}} % full, backups fail next. Delete old ones'
-        expr: gjallarhorn:alert:value{alertname="MinioFull"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: MinioDriveOffline
-        annotations:
-          action: 'See which drive it is: `mc admin info ALIAS`. Then check whether its
-            disk is mounted.'
-          condition: max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)
-            > 0
-          description: MinIO spreads data over its drives and survives the loss of some.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioDriveOffline",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.job}}: MinIO drive alert cleared'
-          runbook_url: /runbooks/MinioDriveOffline
-          subjects: |-
-            {{range
-            query (printf `max(min_over_time(minio_cluster_drive_offline_total{job=%q}[5m])or min_over_time(minio_cluster_health_drives_offline_count{job=%q}[5m]))>0` $labels.job $labels.job)}}{{$lost:=.Value}}1{{range $i, $count:=args 2.0 3.0 4.0 5.0 6.0 7.0 8.0 9.0}}{{if ge $lost $count}} {{$count}}{{end}}{{end}}{{end}}
-          summary: '{{$labels.job}}: MinIO has lost {{$value}} {{if eq $value 1.0}}drive{{else}}drives{{end}},
-            backups may become unreadable. Run mc admin info'
-        expr: |
-          gjallarhorn:alert:value{alertname="MinioDriveOffline"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: LeaderFlapping
-        annotations:
-          action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`.
-            The usual causes are swap and slow SD cards.'
-          condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m])))
-            >= 4
-          description: The cluster keeps losing its leader because it answers too late,
-            most often because of its disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: frequent elections alert cleared'
-          runbook_url: /runbooks/LeaderFlapping
-          summary: '{{$labels.cluster}}: {{$value}} leader elections in 15 min, each stops
-            all writes for seconds. Check disks and load'
-        expr: gjallarhorn:alert:value{alertname="LeaderFlapping",alert_group!~".*-optional"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SplitView
-        annotations:
-          action: Run `curl localhost:19137/explain/quorum` on every node and compare. Do
-            not restart any node.
-          condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed)
-            > 1
-          description: Exporters on different nodes see different leaders. Usually only
-            one of them can store anything; if both do, the changes of one get lost.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: several leaders alert cleared'
-          runbook_url: /runbooks/SplitView
-          summary: '{{$labels.cluster}}: {{$value}} nodes are seen as leader, the cluster
-            may be split. Check the network'
-        expr: |
-          gjallarhorn:alert:value{alertname="SplitView",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=30
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: PartialPartition
-        annotations:
-          action: 'On {{stripPort $labels.instance}}: `nc -vz {{$labels.node}} {{if query
-            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}2379{{else}}19001{{end}}`
-            and `ip route get {{$labels.node}}`.'
-          condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up)
-            == 1
-          description: The connection between two members is blocked. The cluster may stop
-            when the leader changes.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{stripPort $labels.instance}} to {{$labels.node}},
-            connection alert cleared'
-          runbook_url: /runbooks/PartialPartition
-          summary: '{{$labels.cluster}}: {{stripPort $labels.instance}} cannot reach {{$labels.node}},
-            other nodes can. Check firewall and route'
-        expr: |
-          gjallarhorn:alert:value{alertname="PartialPartition",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RoleTableDiffers
-        annotations:
-          action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}read etcd''s log{{else}}`sudo journalctl -u snap.microk8s.daemon-k8s-dqlite
-            -n 100`{{end}}.'
-          condition: max by (cluster, node) (quorum_peer_table_differs) == 1
-          description: A voter or standby should have the leader's member list within seconds.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, member list alert cleared'
-          runbook_url: /runbooks/RoleTableDiffers
-          summary: '{{$labels.cluster}}: {{$labels.node}} has a different member list than
-            the leader, it may be behind. Check its log'
-        expr: |
-          gjallarhorn:alert:value{alertname="RoleTableDiffers",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RemovedNodeRunning
-        annotations:
-          action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}stop etcd{{else}}let it leave the cluster as the runbook says{{end}}.'
-          condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node)
-            max by (cluster, node) (quorum_peer_up) == 1
-          description: The node is running, but the leader does not list it as a member.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, removed node alert cleared'
-          runbook_url: /runbooks/RemovedNodeRunning
-          summary: '{{$labels.cluster}}: {{$labels.node}} was removed but is still running,
-            its pods are not managed. Let it leave'
-        expr: |
-          gjallarhorn:alert:value{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: DomainNotTolerated
-        annotations:
-          action: 'See which node is in which domain: `curl localhost:19137/explain/quorum`.
-            Three domains with one voter each survive the loss of one.'
-          condition: max by (cluster) (quorum_domain_loss_tolerable) == 0 and on (cluster)
-            max by (cluster) (quorum_failure_domains) > 1
-          description: Even with all nodes up, the cluster loses its quorum when the domain
-            with the most voters fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: failure domain alert cleared'
-          runbook_url: /runbooks/DomainNotTolerated
-          summary: '{{$labels.cluster}}: losing one failure domain stops the cluster, it
-            has too many voters. Spread them'
-        expr: |
-          gjallarhorn:alert:value{alertname="DomainNotTolerated",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: CertMismatch
-        annotations:
-          action: 'Compare them: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}`sha256sum` of etcd''s authority{{else}}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{end}}
-            on each node.'
-          condition: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info
-            unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-            unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))
-            > 1
-          description: All nodes of a cluster need the same {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}authority{{else}}certificate and key{{end}}.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: different certificates alert cleared'
-          runbook_url: /runbooks/CertMismatch
-          summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates
-            and reject each other. Copy one to all'
-        expr: |
-          gjallarhorn:alert:value{alertname="CertMismatch",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: StoreCorrupt
-        annotations:
-          action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i
-            mmc` for an SD card. Then delete the `corrupt-*` files.'
-          condition: quorum_store_corrupt_files > 0
-          description: dqlite renamed the damaged file and copied its content from another
-            node. The disk may do it again.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: corrupt datastore files alert cleared'
-          runbook_url: /runbooks/StoreCorrupt
-          summary: '{{stripPort $labels.instance}}: dqlite found {{$value}} corrupt {{if
-            eq $value 1.0}}file{{else}}files{{end}} and repaired the datastore. Check the
-            disk'
-        expr: |
-          gjallarhorn:alert:value{alertname="StoreCorrupt",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: StoreGap
-        annotations:
-          action: Do not restart this node now. When the other voters are up, let it leave
-            the cluster and join again (runbook).
-          condition: quorum_store_gaps > 0
-          description: Log entries are missing on the disk of this node.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: datastore log gap alert cleared'
-          runbook_url: /runbooks/StoreGap
-          summary: '{{stripPort $labels.instance}}: datastore log has a gap, dqlite may
-            not start again. Do not restart this node'
-        expr: |
-          gjallarhorn:alert:value{alertname="StoreGap",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: IdentityBroken
-        annotations:
-          action: Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend`
-            with `ip addr`. Give the node its old address back.
-          condition: quorum_identity_ok == 0
-          description: The cluster files on this node do not match its address or its membership.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: node identity alert cleared'
-          runbook_url: /runbooks/IdentityBroken
-          summary: |-
-            {{stripPort $labels.instance}}: {{if
-            eq $labels.check "address_local"}}its cluster address is not on this host, it may not start again. Restore the address{{else if eq $labels.check "address_resolvable"}}its cluster name has no IP address, other nodes cannot reach it. Check DNS{{else if eq $labels.check "in_table"}}not in the leader's member list. Run curl localhost:19137/explain/quorum{{else}}member list is out of date. Run curl localhost:19137/explain/quorum{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="IdentityBroken",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: AioExhausted
-        annotations:
-          action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it,
-            put the setting into `/etc/sysctl.d/60-aio.conf`.'
-          condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
-          description: Programs on this host have reserved almost all asynchronous I/O requests
-            that the kernel allows.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: async I/O limit alert cleared'
-          runbook_url: /runbooks/AioExhausted
-          summary: '{{stripPort $labels.instance}}: {{$value}} % of async I/O requests are
-            in use, dqlite may not start. Raise fs.aio-max-nr'
-        expr: |
-          gjallarhorn:alert:value{alertname="AioExhausted",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: DqliteCpuHigh
-        annotations:
-          action: 'On {{stripPort $labels.instance}}: `iostat -x 5 3` and `free -m`. Then
-            check the cluster: `curl localhost:19137/explain/quorum`.'
-          condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))
-            >= 90
-          description: The datastore is permanently busy. Its voters answer late, which
-            leads to leader elections.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: dqlite CPU alert cleared'
-          runbook_url: /runbooks/DqliteCpuHigh
-          summary: '{{stripPort $labels.instance}}: dqlite uses {{$value}} % of a CPU core,
-            the Kubernetes API is slow. Check disk and swap'
-        expr: |
-          gjallarhorn:alert:value{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: KubernetesDown
-        annotations:
-          action: |-
-            {{if
-            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: renew the certificates as the runbook says{{else}}On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not let a node leave, and do not remove or reset one.
-          condition: max(quorum_api_server_ready) == 0
-          description: No API server is ready. Running pods keep running, but nothing can
-            be started, moved or changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: Kubernetes down alert cleared'
-          runbook_url: /runbooks/KubernetesDown
-          summary: |-
-            {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: Kubernetes is down{{if
-            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: ApiServerDown
-        annotations:
-          action: |-
-            On {{$labels.node}}: {{if
-            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}renew the certificates as the runbook says{{else}}`sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{end}}.
-          condition: max by (node) (quorum_api_server_ready) == 0
-          description: The API server on this node is not ready, although the host is up.
-            Another node still has one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
-          runbook_url: /runbooks/ApiServerDown
-          summary: |-
-            {{$labels.cluster}}: Kubernetes {{if
-            query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else}}{{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeNotReady
-        annotations:
-          action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On
-            {{$labels.node}}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
-            -n 50`.'
-          condition: quorum_kubernetes_node_ready == 0
-          description: Kubernetes starts its pods on other nodes, except those with a volume
-            on this one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, Node not ready alert cleared'
-          runbook_url: /runbooks/NodeNotReady
-          summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
-            not run. Check kubelite and containerd there'
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted>=720
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: KubeNodeDrained
-        annotations:
-          action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
-          condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
-          description: These pods cannot start on another node.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.instance}}: drained node alert cleared'
-          runbook_url: /runbooks/KubeNodeDrained
-          summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
-            Run kubectl uncordon {{$labels.instance}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted>=720
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: UpgradeUnfinished
-        annotations:
-          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
-            Before each node: `curl --fail-with-body --retry 180 --retry-delay 5 --retry-all-errors
-            -G localhost:19137/v1/safe-to-stop -d node=NODE`.'
-          condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
-          description: The nodes have had different minor versions of Kubernetes for a day.
-            What a manifest may contain depends on the node that is asked.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
-          runbook_url: /runbooks/UpgradeUnfinished
-          subjects: |-
-            {{range
-            $at, $one:=query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}
-          summary: |-
-            {{$labels.cluster}}: upgrade is unfinished{{with
-            query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
-        expr: |
-          gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted>=86400
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: VersionSkewUnsupported
-        annotations:
-          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
-            Upgrade by one minor version at a time.'
-          condition: min by (cluster) (quorum_kubernetes_version_supported) == 0
-          description: API servers may differ by one minor version. A worker may be up to
-            three older than they are, and never newer.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: version skew alert cleared'
-          runbook_url: /runbooks/VersionSkewUnsupported
-          subjects: '{{range $at, $one:=query (printf `group by(node)(quorum_kubernetes_version_supported{cluster=%q}==0)`
-            $labels.cluster)|sortByLabel "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}'
-          summary: |-
-            {{$labels.cluster}}: Kubernetes does not support {{with
-            query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node"}}1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
-        expr: |
-          gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeListMismatch
-        annotations:
-          action: |-
-            {{if
-            query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node)}}Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
-          condition: quorum_kubernetes_node_mismatch == 1
-          description: '`kubectl get nodes` and the members of the datastore differ, so
-            the cluster has fewer nodes than one of them shows.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeListMismatch",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: '{{$labels.node}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
-          runbook_url: /runbooks/NodeListMismatch
-          summary: |-
-            {{$why:=""}}{{range
-            query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end}}{{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeRoleLabelWrong
-        annotations:
-          action: |-
-            {{with
-            query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label"}}Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
-          condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
-          description: A label does not change what a node does. Whoever trusts it misjudges
-            HA, or restarts a voter as if it were a worker.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeRoleLabelWrong",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: '{{$labels.node}}'
-          over: '{{$labels.cluster}}: {{$labels.node}}, role label alert cleared'
-          runbook_url: /runbooks/NodeRoleLabelWrong
-          summary: |-
-            {{$labels.cluster}}: {{$labels.node}} {{if
-            query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node)}}is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeSwapOn
-        annotations:
-          action: 'See what turns it on at each boot: `curl localhost:19134/explain/node`.
-            The runbook has the commands that turn it off for good.'
-          condition: node_conformity_ok{check="swap_off"} == 0
-          description: 'Kubernetes does not account for swapped memory: instead of one pod
-            being killed, the whole node gets slow. MicroK8s does not refuse to run with
-            swap.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: swap alert cleared'
-          runbook_url: /runbooks/NodeSwapOn
-          subjects: '{{range $at, $one:=query (printf `node_conformity_swap_size_bytes{instance=%q}`
-            $labels.instance)|sortByLabel "device"}}{{if $at}} {{end}}{{.Labels.device}}{{end}}'
-          summary: |-
-            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: {{if
-            $value}}swap is off only until the next boot. Remove what turns it on{{else}}swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}}){{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeHostnameMismatch
-        annotations:
-          action: 'See the names: `curl localhost:19134/explain/node`. Give the host the
-            name of its node, not a new one. The runbook has the steps.'
-          condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
-            == 0
-          description: Kubernetes knows a node by its name. With two names it registers
-            twice, or loses its volumes and certificates.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: hostname alert cleared'
-          runbook_url: /runbooks/NodeHostnameMismatch
-          summary: |-
-            {{stripPort $labels.instance}}:{{with
-            query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end}}{{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeHostnameMismatch"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeMemoryCgroupOff
-        annotations:
-          action: Add `cgroup_enable=memory cgroup_memory=1` to the kernel's command line,
-            as the runbook says. Then reboot one node at a time, when `curl --fail-with-body
-            -G localhost:19137/v1/safe-to-stop -d node=NODE` says yes.
-          condition: node_conformity_ok{check="cgroup_memory"} == 0
-          description: Without it the kubelet may not start, and one pod can use all the
-            memory of the node.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMemoryCgroupOff",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: memory cgroup alert cleared'
-          runbook_url: /runbooks/NodeMemoryCgroupOff
-          summary: '{{stripPort $labels.instance}}: memory cgroup is off, Kubernetes cannot
-            limit memory. Add cgroup_enable=memory'
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: NodeSwapWillReturn
-        annotations:
-          action: 'See what turns it on: `curl localhost:19134/explain/node`. Then disable
-            that, as the runbook says.'
-          condition: node_conformity_ok{check="swap_stays_off"} == 0
-          description: Swap is off now, but something on this host turns it on at boot.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: swap after reboot alert cleared'
-          runbook_url: /runbooks/NodeSwapWillReturn
-          summary: |-
-            {{$by:=query (printf `node_conformity_swap_at_boot{instance=%q}==1` $labels.instance)|sortByLabel "by"}}{{stripPort $labels.instance}}: swap will be on again after a reboot{{with
-            $by}} (turned on by {{reReplaceAll "_" "-" (first .).Labels.by}}){{end}}. Disable it first
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: NodeMachineIdDuplicate
-        annotations:
-          action: Give all but one a new machine-id, one host at a time. The runbook has
-            the steps.
-          condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""}))
-            > 1
-          description: An SD card was copied together with its machine-id. DHCP, journald
-            and some cluster software take such hosts for one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: 'machine-id: {{$labels.machine_id_hash}}, duplicate alert cleared'
-          runbook_url: /runbooks/NodeMachineIdDuplicate
-          subjects: '{{range $at, $one:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})`
-            $labels.machine_id_hash)|sortByLabel "instance"}}{{if $at}} {{end}}{{stripPort
-            .Labels.instance}}{{end}}'
-          summary: |-
-            {{$twins:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance"}}{{range
-            $i, $twin:=$twins}}{{if $i}}+{{end}}{{stripPort $twin.Labels.instance}}{{end}}: {{$value}} hosts have the same machine-id. Give each its own
-        expr: |
-          gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SeparateCluster
-        annotations:
-          action: |-
-            {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
-          condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
-            > 1
-          description: Exporters report different clusters under one name. Most often a
-            new node has not joined yet, or an old one has left.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}}, {{end}}separate
-            cluster alert cleared'
-          runbook_url: /runbooks/SeparateCluster
-          summary: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster
-            of its own. Let it join, or give its cluster another name{{else}}{{$value}}
-            clusters have this name, one hides the faults of another. Give each its own{{end}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="SeparateCluster"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: QuorumLost
-        annotations:
-          action: |-
-            {{with
-            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}let a node leave, and do not remove or reset one.{{end}}
-          condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
-          description: Too few voters agree, or none of them is leader. Running pods keep
-            running, but nothing can be started, moved or changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: lost quorum alert cleared'
-          runbook_url: /runbooks/QuorumLost
-          summary: |-
-            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
-            lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumLost"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: EtcdAlarm
-        annotations:
-          action: '{{if eq $labels.alarm "NOSPACE"}}Compact and defragment the database{{else}}Stop
-            and replace the member{{end}}, then disarm the alarm. The runbook has the steps.'
-          condition: max by (cluster, alarm) (quorum_alarm) == 1
-          description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running,
-            but nothing can be started, moved or changed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
-          runbook_url: /runbooks/EtcdAlarm
-          subjects: '{{if ne $labels.alarm "NOSPACE"}}{{range $at, $one:=query (printf `group
-            by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel
-            "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}{{end}}'
-          summary: |-
-            {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: etcd accepts no writes, {{if
-            eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
-        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: QuorumNoTolerance
-        annotations:
-          action: |-
-            {{with
-            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}: start its etcd, or read its log{{else}}. Run there: `microk8s start`{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
-          condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
-            max by (cluster) (quorum_voters) >= 3
-          description: 'Just enough voters are left for a quorum.{{if not (query (printf
-            `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} `microk8s
-            status` still says "high-availability: yes".{{end}}'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{range
-            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
-          over: '{{$labels.cluster}}: lost HA alert cleared'
-          runbook_url: /runbooks/QuorumNoTolerance
-          subjects: |-
-            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
-            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
-          summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if
-            $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="QuorumNoTolerance"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: HaNotEnabled
-        annotations:
-          action: |-
-            Find the reason: `curl localhost:19137/explain/quorum`. {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{end}}
-          condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
-          description: The cluster's datastore has fewer than three voters, so the cluster
-            stops when one of them fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaNotEnabled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: HA off alert cleared'
-          runbook_url: /runbooks/HaNotEnabled
-          summary: |-
-            {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason"}}{{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if
-            and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="HaNotEnabled"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HaStatusLies
-        annotations:
-          action: Trust `curl localhost:19137/explain/quorum`, not `microk8s status`. Start
-            the node that is down.
-          condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by
-            (cluster) (quorum_ha) == 0
-          description: '`microk8s status` says "high-availability: yes" as long as three
-            members have the voter role, even if they are down.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{range
-            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
-          over: '{{$labels.cluster}}: wrong HA status alert cleared'
-          runbook_url: /runbooks/HaStatusLies
-          summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: status says HA, but{{with
-            $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{humanizeTimestamp .Value | reReplaceAll `^.* (\d+:\d+):.*` "$1"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="HaStatusLies"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: VoterDown
-        annotations:
-          action: 'Switch that node on. If it is on, {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)}}start etcd there{{else}}run there: `microk8s start`{{end}}.
-            Do not restart any other node until it is back.'
-          condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster)
-            (quorum_voters)
-          description: A voter of the cluster's datastore is not responding.{{if not (query
-            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}
-            If there is a standby, it takes over within half a minute.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{range
-            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
-          over: '{{$labels.cluster}}: voter down alert cleared'
-          runbook_url: /runbooks/VoterDown
-          subjects: |-
-            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
-            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
-          summary: |-
-            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: voter{{with
-            $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
-        expr: gjallarhorn:alert:value{alertname="VoterDown"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: GhostMember
-        annotations:
-          action: |-
-            On {{$labels.node}}: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address}}.{{end}}{{end}}
-          address: |-
-            {{if
-            not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{end}}{{end}}
-          condition: max by (node) (quorum_peer_up) == 0
-          description: A member without a vote is not responding. It cannot take the place
-            of a voter that fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: member {{$labels.node}}, not responding alert cleared'
-          runbook_url: /runbooks/GhostMember
-          summary: |-
-            {{$labels.cluster}}: member {{$labels.node}} {{with
-            query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node)}}is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="GhostMember"}and gjallarhorn:alert:lasted>=720
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: CertExpiring
-        annotations:
-          action: |-
-            {{with
-            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}renew it as the runbook says, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. The usual command of MicroK8s is not enough for this file.{{end}}
-          condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
-            - time()) / 86400) < 30
-          description: |-
-            {{if
-            eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.{{else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
-          runbook_url: /runbooks/CertExpiring
-          summary: |-
-            {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)}}{{$labels.cluster}}: {{$labels.file}}{{with
-            $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
-        expr: |
-          gjallarhorn:alert:value{alertname="CertExpiring"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: VoterLagging
-        annotations:
-          action: |-
-            On {{stripPort $labels.instance}}: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else}}`df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
-          condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) -
-            quorum_raft_last_index > 1024
-          description: This voter answers on the network but does not store anything. It
-            is no help when another voter fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterLagging",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: voter {{stripPort $labels.instance}}, disk alert cleared'
-          runbook_url: /runbooks/VoterLagging
-          summary: |-
-            {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if
-            lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end}}, it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="VoterLagging"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: StoreFrozen
-        annotations:
-          action: |-
-            {{with
-            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
-          condition: max(delta(quorum_raft_last_index[1m])) == 0
-          description: |-
-            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
-            and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.cluster}}: frozen datastore alert cleared'
-          runbook_url: /runbooks/StoreFrozen
-          summary: |-
-            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="StoreFrozen"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-smart
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-watching
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups:
-    -
-      name: gjallarhorn-watching
-      rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
-        labels: {}
-        record: gjallarhorn:alert:open
-      - expr: |
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])and gjallarhorn:alert:open)
-        labels:
-          alert_state: open
-        record: gjallarhorn:current
-      - expr: |
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})
-        labels: {}
-        record: gjallarhorn:held
-      - expr: |
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])and gjallarhorn:alert:open)
-        labels: {}
-        record: gjallarhorn:last
-      - expr: |
-          label_join((max by(job,instance,device)((max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))>min_over_time(max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))[1d:2m]))*on(job,instance,alert_subject)group_left(device)topk by(job,instance,alert_subject)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))or smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}>min_over_time(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])unless on(job,instance,device)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,device,alert_subject)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}
-        labels:
-          alert_group: gjallarhorn-house-disks
-          alertname: DiskBadSectors
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-house-disks"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
-        labels:
-          alert_group: gjallarhorn-house-disks
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0 unless on(job,instance,id,name)(ipmi_sensor_state{name=~"(?i).*redund.*"}and on(job,instance,type)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0 unless on(job,instance,id,name)ipmi_sensor_state{name=~"(?i).*redund.*"}))or on(job,instance,id,name)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0)and on(job,instance,id,name)gjallarhorn:held{alertname="ServerPartFailed"}>=300,"alert_id","/","job","instance","id","name")or gjallarhorn:current{alertname="ServerPartFailed"}and on(job,instance,id,name)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","","")))
-        labels:
-          alert_group: gjallarhorn-house-ipmi
-          alertname: ServerPartFailed
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance)(ipmi_up{collector="ipmi"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="BmcUnreadable"}and on(job,instance)(max by(job,instance)(ipmi_up{collector="ipmi"}))
-        labels:
-          alert_group: gjallarhorn-house-ipmi
-          alertname: BmcUnreadable
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"ServerPartFailed"}and on(job,instance)max by(job,instance)(ipmi_up{collector="ipmi"})==1 unless on(job,instance,id,name)(ipmi_sensor_state or ipmi_fan_speed_state)
-        labels:
-          alert_group: gjallarhorn-house-ipmi
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
-        record: gjallarhorn:term:house_machines
-      - expr: |
-          max by(job,instance,device,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)or on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))unless max by(job,instance,device,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)or on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))==last_over_time(gjallarhorn:term:link_speeds[1h])
-        record: gjallarhorn:term:link_speeds
-      - expr: |
-          min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]offset 15s))and on(job,instance)((node_vmstat_oom_kill>0)!=last_over_time(node_vmstat_oom_kill[15m]offset 15s)or(host_oom_kills_total>0)!=last_over_time(host_oom_kills_total[15m]offset 15s)))[15m:15s])
-        record: gjallarhorn:term:memory_at_kills
-      - expr: |
-          label_join(max by(job,instance)(resets(host_boot_age_seconds[6h])and on(instance)rpi_reset_cause{cause="under_voltage"}==1 or resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostRebootLoop
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(host_boot_age_seconds<600 unless on(instance)rpi_reset_cause{cause="under_voltage"}==1,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebooted"}and on(job,instance)(host_boot_age_seconds)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostRebooted
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes))<5,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostMemoryLow
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 and on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostOutOfMemory
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 unless on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostMemoryLimitReached
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join(sum by(job,instance)(max by(job,instance,controller)(node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total))>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="EccUncorrected"}and on(job,instance)(node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: EccUncorrected
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d])or increase(host_memory_corrected_errors_total[1d]))))>10,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m or host_memory_corrected_errors_total and on(job,instance)host_memory_corrected_errors_total offset 15m)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: EccCorrected
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5 or host_chip_temperature_celsius>=((host_chip_temperature_limit_celsius>40)<130 or 0*host_chip_temperature_celsius+102)-5)or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5-3 or host_chip_temperature_celsius>=((host_chip_temperature_limit_celsius>40)<130 or 0*host_chip_temperature_celsius+102)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"}>=600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*(node_hwmon_temp_celsius or host_chip_temperature_celsius))^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius or host_chip_temperature_celsius)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostTooHot
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds>=16 or host_clock_synchronised==0),"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1 or node_timex_maxerror_seconds<16 or host_clock_synchronised)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostClockNotSynced
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,name)(node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}==1 or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}or 2*(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m])>0)^0)or on(job,instance,name)(max by(job,instance,name)(gjallarhorn:last{alertname="HostUnitFailed"}and on(job,instance,name)(node_systemd_unit_state{state="activating"}==1 or host_unit_state{state="activating"}or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m])>0)))and on(job,instance,name)gjallarhorn:held{alertname="HostUnitFailed"}>=600,"alert_id","/","job","instance","name")or gjallarhorn:current{alertname="HostUnitFailed"}and on(job,instance)(node_systemd_unit_state{state="failed"}or host_units_failed)unless on(job,instance,name)(node_systemd_unit_state{state="activating"}==1 or host_unit_state{state="activating"}or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m])>0)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostUnitFailed
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time(gjallarhorn:term:link_speeds[169h])))or max by(job,instance,device)(max_over_time(gjallarhorn:term:link_speeds[169h])))/125000 or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<=max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"}<6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"}>=900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostLinkSlow
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)(node_hwmon_temp_celsius or host_chip_temperature_celsius)unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius or host_chip_temperature_celsius)or gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
-        record: gjallarhorn:term:machines
-      - expr: |
-          label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
-        record: gjallarhorn:term:mounts
-      - expr: |
-          host_filesystem_avail_bytes or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{device=~"/dev/loop.+"}==1)
-        record: gjallarhorn:term:counted
-      - expr: |
-          (gjallarhorn:term:counted and(node_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}or host_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}))
-        record: gjallarhorn:term:system_space
-      - expr: |
-          (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)
-        record: gjallarhorn:term:free_part
-      - expr: |
-          (node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free)/(node_filesystem_files or host_filesystem_files)>=0
-        record: gjallarhorn:term:inodes
-      - expr: |
-          label_replace(host_filesystem_mounted==0 or host_filesystem_broken,"alert_subject","$1","mountpoint","(.*)")
-        record: gjallarhorn:term:lost
-      - expr: label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")
-        record: gjallarhorn:term:serials
-      - expr: |
-          (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
-        record: gjallarhorn:term:assessed
-      - expr: |
-          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2 or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
-        labels:
-          alert_group: gjallarhorn-hosts
-          alertname: HostDiskFull
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100 and(gjallarhorn:term:counted<20*2^30 or gjallarhorn:term:free_part<5/100))or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100)and(gjallarhorn:term:counted<1.1*20*2^30 or gjallarhorn:term:free_part<1.1*5/100)))and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
-        labels:
-          alert_group: gjallarhorn-hosts
-          alertname: HostDiskFilling
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
-        labels:
-          alert_group: gjallarhorn-hosts
-          alertname: HostInodesLow
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,mountpoint)(gjallarhorn:term:lost),"alert_id","/","job","instance","mountpoint")or gjallarhorn:current{alertname="HostDiskMissing"}and on(job,instance,mountpoint)(host_filesystem_mounted or host_filesystem_size_bytes)
-        labels:
-          alert_group: gjallarhorn-hosts
-          alertname: HostDiskMissing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,mountpoint)(host_filesystem_became_readonly)==1,"alert_id","/","job","instance","mountpoint")or gjallarhorn:current{alertname="HostDiskReadOnly"}and on(job,instance,mountpoint)(host_filesystem_became_readonly)
-        labels:
-          alert_group: gjallarhorn-hosts
-          alertname: HostDiskReadOnly
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4)% 4>0 or smartctl_device_available_spare<smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
-        labels:
-          alert_group: gjallarhorn-hosts
-          alertname: DiskFailing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"HostDiskFull|HostDiskFilling|HostInodesLow"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(instance,alert_subject)gjallarhorn:term:lost or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host",source=~"system_disk|other_disks"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)or gjallarhorn:current{alertname=~"HostDiskMissing"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host",source=~"system_disk|other_disks"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)and on(job,instance)host_filesystem_mounted or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
-        labels:
-          alert_group: gjallarhorn-hosts
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          max by(target)(house_probe_success{layer="web"}or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
-        record: gjallarhorn:term:websites
-      - expr: |
-          max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))/86400-time()/86400
-        record: gjallarhorn:term:certificate_days
-      - expr: |
-          label_join((time()-house_filesystem_last_error_timestamp_seconds<86400)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: DiskErrors
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(house_ecc_reported==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="EccNotReported"}and on(job,instance)(house_ecc_reported)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: EccNotReported
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"}or(house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)and on(ups)((house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)<0.8 or(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)>=0.9)unless on(ups)(house_ups_status{status="CAL"}or network_ups_tools_ups_status{flag="CAL"})==1)==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")or gjallarhorn:current{alertname="MainsLost"}and on(ups)((house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on(ups)((house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100))unless on(ups)(house_ups_status{status="OFF"}or network_ups_tools_ups_status{flag="OFF"}or nut_ups_status{status="OFF"})==1)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: MainsLost
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 and max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"}or(house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)and on(ups)((house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)<0.8 or(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)>=0.9)unless on(ups)(house_ups_status{status="CAL"}or network_ups_tools_ups_status{flag="CAL"})==1)==1,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)((house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on(ups)((house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100))unless on(ups)(house_ups_status{status="OFF"}or network_ups_tools_ups_status{flag="OFF"}or nut_ups_status{status="OFF"})==1)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: UpsBatteryLow
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(ups)(house_ups_status{status="RB"}or network_ups_tools_ups_status{flag="RB"}or nut_ups_status{status="RB"})==1,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsBatteryOld"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: UpsBatteryOld
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(ups)(3*(house_ups_status{status="OFF"}or network_ups_tools_ups_status{flag="OFF"}or nut_ups_status{status="OFF"})or 2*(house_ups_status{status="BYPASS"}or network_ups_tools_ups_status{flag="BYPASS"}or nut_ups_status{status="BYPASS"})or house_ups_status{status="OVER"}or network_ups_tools_ups_status{flag="OVER"}or nut_ups_status{status="OVER"})>0,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsNotProtecting"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: UpsNotProtecting
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(house_ups_up==0,"alert_id","/","job","instance","ups")or gjallarhorn:current{alertname="UpsSilent"}and on(job,instance,ups)(house_ups_up)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: UpsSilent
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 unless max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")or gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: GatewayDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0 unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))unless on()(resets((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[10m:15s])>0 and min_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[3m:15s])==0 or resets((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[1h:1m])>=3 and avg_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"})>bool 0)[1h:1m])<0.5 and min_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[15m:1m])==0)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: InternetDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0 and max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1 or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()gjallarhorn:held{alertname="DnsDown"}>=180,"alert_id","/")or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: DnsDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)unless on(target)(resets((gjallarhorn:term:websites)[10m:15s])>0 and min_over_time((gjallarhorn:term:websites)[3m:15s])==0 or resets((gjallarhorn:term:websites)[1h:1m])>=3 and avg_over_time((gjallarhorn:term:websites>bool 0)[1h:1m])<0.5 and min_over_time((gjallarhorn:term:websites)[15m:1m])==0)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: WebsiteDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(target)(house_probe_success{layer="tcp"})==0,"alert_id","/","target")or gjallarhorn:current{alertname="PortDown"}and on(target)(max by(target)(house_probe_success{layer="tcp"}))unless on(target)(resets((max by(target)(house_probe_success{layer="tcp"}))[10m:15s])>0 and min_over_time((max by(target)(house_probe_success{layer="tcp"}))[3m:15s])==0 or resets((max by(target)(house_probe_success{layer="tcp"}))[1h:1m])>=3 and avg_over_time((max by(target)(house_probe_success{layer="tcp"})>bool 0)[1h:1m])<0.5 and min_over_time((max by(target)(house_probe_success{layer="tcp"}))[15m:1m])==0)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: PortDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(gjallarhorn:term:certificate_days<7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])>0 and house_certificate_expiry_timestamp_seconds>time()),"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
-        labels:
-          alert_group: gjallarhorn-house
-          alertname: WebsiteCertExpiring
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success or gjallarhorn_build_info and on()present_over_time(house_probe_success[1h]))unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)(gjallarhorn:term:websites or house_website_login_only)or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld|UpsNotProtecting"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!~"web|tcp"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"PortDown"}and on()gjallarhorn_build_info unless on(target)max by(target)(house_probe_success{layer="tcp"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")or gjallarhorn:current{alertname=~"WebsiteDown"}and on(target)house_website_login_only
-        labels:
-          alert_group: gjallarhorn-house
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0 or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"}offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
-        labels:
-          alert_group: gjallarhorn-pi
-          alertname: PiUnderVoltage
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((2*label_replace(max without(cause)(rpi_reset_cause{cause="under_voltage"}==1),"condition","under_voltage","","")unless on(instance)host_boot_age_seconds>1200 or rpi_throttle_occurred_since_boot{condition="under_voltage"}==1 unless on(job,instance)rpi_reset_cause{cause="under_voltage"}==1)unless rpi_throttle_events_total{condition="under_voltage"}>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_reset_cause{cause="under_voltage"}and on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2 or rpi_throttle_occurred_since_boot{condition="under_voltage"}unless on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2)
-        labels:
-          alert_group: gjallarhorn-pi
-          alertname: PiUnderVoltageSinceBoot
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"}offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
-        labels:
-          alert_group: gjallarhorn-pi
-          alertname: PiThrottled
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
-        labels:
-          alert_group: gjallarhorn-pi
-          alertname: PiTooHot
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(rpi_fan_stalled==1 unless on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})<70 or on(job,instance,fan)(rpi_fan_stalled==1)and on(job,instance,fan)gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"}>=300,"alert_id","/","job","instance","fan")or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}and on(job,instance,fan)(rpi_fan_stalled)
-        labels:
-          alert_group: gjallarhorn-pi
-          alertname: PiFanStalled
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1 or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}<23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiFanGone",alert_group!~".*-optional"}and on(job,instance)(rpi_fan_expected==1)
-        labels:
-          alert_group: gjallarhorn-pi
-          alertname: PiFanGone
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(rpi_rtc_battery_volts>0.5 and rpi_rtc_battery_volts<2.4,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiRtcCellLow",alert_group!~".*-optional"}and on(job,instance)(rpi_rtc_battery_volts>0.5)
-        labels:
-          alert_group: gjallarhorn-pi
-          alertname: PiRtcCellLow
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"PiFanGone"}and on(job,instance)(rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiFanStalled"}and on(job,instance)(rpi_fan_stalled or rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts<=0.5)or gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
-        labels:
-          alert_group: gjallarhorn-pi
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total and on(job,instance)prometheus_tsdb_compactions_failed_total offset 15m)
-        labels:
-          alert_group: gjallarhorn-prometheus
-          alertname: PrometheusNotStoring
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)>0,"alert_id","/","job","instance","integration")or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total and on(job,instance,integration)alertmanager_notifications_failed_total offset 8m)
-        labels:
-          alert_group: gjallarhorn-prometheus
-          alertname: AlertmanagerNotSending
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"AlertmanagerNotSending"}and on(job,instance)alertmanager_notifications_failed_total unless on(job,instance,integration)alertmanager_notifications_failed_total
-        labels:
-          alert_group: gjallarhorn-prometheus
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))or on(job,instance,serial)smart_disk_info
-        record: gjallarhorn:term:placed_disks
-      - expr: |
-          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
-        record: gjallarhorn:term:told_by_zfs
-      - expr: |
-          label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskFailing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=900,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskGone
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartErrorsGrowing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartErrorsOld
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartCableErrors
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskWorn
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3 or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartDiskHot
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
-        labels:
-          alert_group: gjallarhorn-smart
-          alertname: SmartReadingOld
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)(smart_disks_gone==0 or count by(job,instance)(smart_disk_gone_timestamp_seconds))unless on(job,instance,serial)smart_disk_gone_timestamp_seconds or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
-        labels:
-          alert_group: gjallarhorn-smart
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: topk by(job,instance)(1,count_over_time(host_name_info[1d]))
-        record: gjallarhorn:term:usual_name
-      - expr: |
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})unless on(job,instance)(resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s])>0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s])==0 or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m])>=3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"}>bool 0)[1h:1m])<0.5 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m])==0)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: ExporterDown
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)(label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")unless on(instance)resets(up{job=~".*gjallarhorn-exporter.*"}[1h])>=3)or absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))unless on(job,instance)(resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s])>0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s])==0 or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m])>=3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"}>bool 0)[1h:1m])<0.5 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m])==0)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: ExporterDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: RoleMissing
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])>sum_over_time(gjallarhorn_role_active[30m])unless(max_over_time(gjallarhorn_role_active{role="backup"}[30m])unless on(job,instance)max_over_time(backup_target_info[30m])))or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"}<86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"}>=240,"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: RoleMissing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)gjallarhorn:term:usual_name unless on(job,instance,nodename)label_replace(group by(job,instance)(host_name_info),"nodename","$1","instance","([^.:]+).*")unless on(job,instance)(host_name_info and on(job,instance)(node_conformity_info and on(job,instance,machine_id_hash)count by(job,instance,machine_id_hash)(group by(job,instance,machine_id_hash,hostname)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])))>1)unless on(nodename)gjallarhorn:term:usual_name),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: HostnameChanged
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60 or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: SourceBlocked
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60 or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: SourceBlocked
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)(gjallarhorn_source_up{role="smart",source="disks"}or(gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_state{source="gencmd",state="denied"}==1)),"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: SourceStale
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_state{state="lost"})==1,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceLost"}and on(job,instance,role,source)(gjallarhorn_source_state)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: SourceLost
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(gjallarhorn_series_dropped>0,"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: SeriesLeftOut
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(gjallarhorn_config_refused==1,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterConfigRefused"}and on(job,instance)(gjallarhorn_config_refused)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: ExporterConfigRefused
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(sum by(job,instance,rule_group)((increase(prometheus_rule_evaluation_failures_total[3m])or idelta(prometheus_rule_evaluation_failures_total[5m]))and prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"})>0,"alert_id","/","job","instance","rule_group")or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 2m)
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: RulesFailing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(vector(1),"alert_id","/")or gjallarhorn:current{alertname="Watchdog"}and on()(vector(1))
-        labels:
-          alert_group: gjallarhorn-watching
-          alertname: Watchdog
-          severity: info
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"ExporterDown"}and on()up or gjallarhorn:current{alertname=~"SeriesLeftOut|ExporterConfigRefused"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
-        labels:
-          alert_group: gjallarhorn-watching
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_join(up{job=~".*gjallarhorn-router.*"}==0 or on(job,instance)(1-gjallarhorn_router_delivery_up==1 unless on(job,instance)(gjallarhorn_router_partner_up==1 and on()gjallarhorn_router_delivery_up==1)unless on()ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"})or on(job,instance)(1-gjallarhorn_router_delivery_up==1)and on(job,instance)gjallarhorn:held{alertname="RouterDown",severity="critical"}>=300,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-router.*"})
-        labels:
-          alert_group: gjallarhorn-router
-          alertname: RouterDown
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(absent(up{job=~".*gjallarhorn-router.*"}),"alert_id","/")or gjallarhorn:current{alertname="RouterDown",severity="warning"}and on()(up{job=~".*gjallarhorn-router.*"})
-        labels:
-          alert_group: gjallarhorn-router
-          alertname: RouterDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)>120,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
-        labels:
-          alert_group: gjallarhorn-router
-          alertname: RouterOldestUndelivered
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(job,instance,target)(gjallarhorn_router_target_up)==0,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="RouterTargetDown"}and on(job,instance,target)(gjallarhorn_router_target_up)
-        labels:
-          alert_group: gjallarhorn-router
-          alertname: RouterTargetDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(gjallarhorn_router_heartbeat_up==0 unless on()ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}or on(job,instance)(gjallarhorn_router_heartbeat_up==0)and on(job,instance)gjallarhorn:held{alertname="RouterHeartbeatFailing"}>=3600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterHeartbeatFailing"}and on(job,instance)(gjallarhorn_router_heartbeat_up)
-        labels:
-          alert_group: gjallarhorn-router
-          alertname: RouterHeartbeatFailing
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(job,instance)(gjallarhorn_router_journal_up)==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterJournalDown"}and on(job,instance)(gjallarhorn_router_journal_up)
-        labels:
-          alert_group: gjallarhorn-router
-          alertname: RouterJournalDown
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total>min_over_time(gjallarhorn_router_dead_letters_total[1h]))or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])>0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
-        labels:
-          alert_group: gjallarhorn-router
-          alertname: RouterDeadLetters
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"RouterHeartbeatFailing"}and on(job,instance)(gjallarhorn_router_journal_up unless on(job,instance)gjallarhorn_router_heartbeat_up)or gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and on(job,instance)gjallarhorn_router_journal_up unless on(job,instance,target)gjallarhorn_router_target_up
-        labels:
-          alert_group: gjallarhorn-router
-          alert_state: removed
-        record: gjallarhorn:check
-      - expr: |
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
-        labels: {}
-        record: gjallarhorn:fault
-      - expr: |
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
-        labels: {}
-        record: gjallarhorn:alert:observed
-      - expr: |
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
-        labels: {}
-        record: gjallarhorn:labels
-      - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)",alert_state="fault"}[1ms])))
-        labels: {}
-        record: gjallarhorn:alert:lasted
-      - expr: |
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
-        labels: {}
-        record: gjallarhorn:alert:value
-      - expr: |
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"},"alert_state","no_data","","")
-        labels: {}
-        record: gjallarhorn:alert:state
-      - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}
-        labels: {}
-        record: gjallarhorn:alert:last_seen
-      - expr: vector(time())
-        labels:
-          alert_group: gjallarhorn-watching
-        record: gjallarhorn:alert:evaluated
-      - expr: |
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-disks|house-ipmi|house-hosts|hosts|house|pi|prometheus|smart|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
-        labels: {}
-        record: gjallarhorn:evidence
-      - alert: DiskBadSectors
-        annotations:
-          action: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what
-            is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{$labels.device}}`.'
-          condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
-            > 0
-          description: The disk cannot read these sectors. What was in them is lost, unless
-            a pool or a backup has it.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
-            disk {{$labels.device}}, new bad sectors alert cleared'
-          runbook_url: /runbooks/DiskBadSectors
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
-        expr: |
-          gjallarhorn:alert:value{alertname="DiskBadSectors"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ServerPartFailed
-        annotations:
-          action: 'Look at the server''s lights and cables. Its own log says what happened:
-            `sudo ipmi-sel --tail 20`.'
-          condition: ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0
-            or ipmi_fan_speed_state > 0
-          description: The server may have no spare for this part now, so the next fault
-            can stop it or lose data.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ServerPartFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{toLower $labels.type}}, sensor {{$labels.id}}
-            alert cleared'
-          runbook_url: /runbooks/ServerPartFailed
-          summary: '{{stripPort $labels.instance}}: {{toLower $labels.type}} has a fault,
-            says sensor {{$labels.id}} ({{$labels.name}}). Look for an amber light'
-        expr: |
-          gjallarhorn:alert:value{alertname="ServerPartFailed"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: BmcUnreadable
-        annotations:
-          action: 'Read why: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
-            logs -l app.kubernetes.io/name=prometheus --tail 200-ipmi-exporter -n 20`.'
-          condition: max by (job, instance) (ipmi_up{collector="ipmi"}) == 0
-          description: ipmi_exporter runs, but has had no readings from the server's management
-            controller for 15 min.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BmcUnreadable",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: unreadable BMC alert cleared'
-          runbook_url: /runbooks/BmcUnreadable
-          summary: '{{stripPort $labels.instance}}: BMC cannot be read, a failed power supply
-            or fan would not ring'
-        expr: |
-          gjallarhorn:alert:value{alertname="BmcUnreadable"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostRebootLoop
-        annotations:
-          action: 'Check the power supply and the cable first. Then read how the last run
-            ended: `sudo journalctl -b -1 -n 50`.'
-          condition: resets(host_boot_age_seconds[1h]) >= 3
-          description: A weak power supply, a failing disk, a watchdog or a kernel panic
-            restarts this host. Each time it can damage its disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: repeated reboots alert cleared'
-          runbook_url: /runbooks/HostRebootLoop
-          summary: |-
-            {{stripPort $labels.instance}}: rebooted {{$value}} times {{if
-            query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"}==1` $labels.instance)}}in six hours, last by a voltage drop. Check its power supply{{else}}within an hour. Check its power supply and its disk{{end}}
-        expr: gjallarhorn:alert:value{alertname="HostRebootLoop"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostRebooted
-        annotations:
-          action: 'Read how the last run ended: `sudo journalctl -b -1 -n 50`.'
-          condition: host_boot_age_seconds < 600 unless on (instance) rpi_reset_cause{cause="under_voltage"}
-            == 1
-          description: An update, a crash or a power cut has restarted this host.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebooted",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: reboot alert cleared'
-          runbook_url: /runbooks/HostRebooted
-          summary: '{{stripPort $labels.instance}}: has rebooted. If nobody did that, read
-            its log'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostRebooted"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: HostMemoryLow
-        annotations:
-          action: 'See what uses it: `top -o %MEM`. Restart it, or give it a limit.'
-          condition: 100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes
-            / node_memory_MemTotal_bytes) < 5
-          description: When memory runs out, the kernel kills the largest program, whatever
-            that is.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: low memory alert cleared'
-          runbook_url: /runbooks/HostMemoryLow
-          summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory
-            left, the kernel kills programs next. Run top -o %MEM'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostMemoryLow"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostOutOfMemory
-        annotations:
-          action: 'See which program it was: `sudo journalctl -k -g ''killed process''`.
-            Then check whether it runs again.'
-          condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
-            increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills
-            < 10
-          description: The host had less than 10% of its memory left when the kernel killed
-            a program.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: out of memory alert cleared'
-          runbook_url: /runbooks/HostOutOfMemory
-          summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}}
-            {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed
-            process'''
-        expr: |
-          gjallarhorn:alert:value{alertname="HostOutOfMemory"}and gjallarhorn:alert:lasted>=120
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostMemoryLimitReached
-        annotations:
-          action: 'See which program it was: `sudo journalctl -k -g ''killed process''`.
-            If the line says `Memory cgroup`, raise the limit of its container or service.'
-          condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
-            increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills
-            < 10
-          description: The host had enough memory when it was measured. A container or service
-            reached its own limit, or a program took all memory between two measurements.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLimitReached",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: memory limit alert cleared'
-          runbook_url: /runbooks/HostMemoryLimitReached
-          summary: '{{stripPort $labels.instance}}: the kernel killed {{$value}} {{if eq
-            $value 1.0}}program{{else}}programs{{end}}, probably at the memory limit of
-            a container'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostMemoryLimitReached"}and gjallarhorn:alert:lasted>=120
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: EccUncorrected
-        annotations:
-          action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`.
-            Then shut the host down, as the runbook says.'
-          condition: sum by (job, instance) (max by (job, instance, controller) (node_edac_uncorrectable_errors_total
-            or host_memory_uncorrected_errors_total)) > 0
-          description: ECC memory found an error that it could not correct. What was read
-            from there is wrong, and may already be on a disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: memory error alert cleared'
-          runbook_url: /runbooks/EccUncorrected
-          summary: '{{stripPort $labels.instance}}: memory returned wrong data, files may
-            get damaged. Shut down and replace the module'
-        expr: gjallarhorn:alert:value{alertname="EccUncorrected"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: EccCorrected
-        annotations:
-          action: 'See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion,
-            take it out and put it back. If the errors return, replace it.'
-          condition: increase(host_memory_corrected_errors_total[1d]) > 10
-          description: ECC memory corrected these errors, so no data is wrong yet.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: corrected memory errors alert cleared'
-          runbook_url: /runbooks/EccCorrected
-          summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within
-            a day, a module starts to fail. Reseat it'
-        expr: gjallarhorn:alert:value{alertname="EccCorrected"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostTooHot
-        annotations:
-          action: 'Check that all fans turn and that dust does not block the air. Then see
-            what keeps the host busy: `top`.'
-          condition: host_chip_temperature_celsius >= host_chip_temperature_limit_celsius
-            - 5
-          description: At its limit the device slows down or switches itself off.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} temperature alert cleared
-          runbook_url: /runbooks/HostTooHot
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
-        expr: gjallarhorn:alert:value{alertname="HostTooHot"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostClockNotSynced
-        annotations:
-          action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl
-            set-ntp true`.'
-          condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds
-            >= 16 or host_clock_synchronised == 0)
-          description: No time server has set this clock for hours. A clock that is minutes
-            off breaks TLS, logins with codes, and the cluster.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: clock alert cleared'
-          runbook_url: /runbooks/HostClockNotSynced
-          summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and
-            certificates fail when it is wrong. Run timedatectl'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostClockNotSynced"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostUnitFailed
-        annotations:
-          action: 'Read why: `sudo journalctl -u ''{{$labels.name}}'' -n 50`. Then start
-            it: `sudo systemctl start ''{{$labels.name}}''`.'
-          condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h])
-            >= 3
-          description: '{{if eq $value 2.0}}It ends soon after each start, and systemd starts
-            it again.{{else}}It does not run until you or its timer start it again.{{end}}'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
-          runbook_url: /runbooks/HostUnitFailed
-          summary: '{{stripPort $labels.instance}}: {{$labels.name}} {{if eq $value 2.0}}keeps
-            restarting{{else}}failed and does not run{{end}}. See systemctl status {{$labels.name}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostUnitFailed"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostLinkSlow
-        annotations:
-          action: Replace the cable, or try another port of the switch.
-          condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
-          description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s.
-            Backups and volumes on the network get ten times slower.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
-            {{$labels.device}}, slow network alert cleared'
-          runbook_url: /runbooks/HostLinkSlow
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
-        expr: |
-          gjallarhorn:alert:value{alertname="HostLinkSlow"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostDiskFull
-        annotations:
-          action: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} The runbook says what is safe to delete.{{end}}
-          condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
-            2^30 and 100 * gjallarhorn:term:free_part < 10
-          description: Databases and logs cannot write to a full disk. MicroK8s stops pods
-            when less than 1 GiB is free.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: full disk alert cleared'
-          runbook_url: /runbooks/HostDiskFull
-          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}} is {{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, only {{printf "%.1f" $value}} GiB left. Delete files before programs fail
-        expr: |
-          gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: HostDiskFilling
-        annotations:
-          action: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
-          condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100
-            - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes
-            / host_filesystem_size_bytes < 5)
-          description: Programs fail when they write to a full disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
-          runbook_url: /runbooks/HostDiskFilling
-          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
-        expr: |
-          gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostInodesLow
-        annotations:
-          action: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
-          condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
-          description: Nothing can create a file when the inodes are used up, although `df
-            -h` still shows free space.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
-          runbook_url: /runbooks/HostInodesLow
-          subjects: '{{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
-        expr: |
-          gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted>=1800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostDiskMissing
-        annotations:
-          action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away
-            on purpose, add `noauto` to its options in `/etc/fstab`, and mount it before
-            each use.
-          condition: host_filesystem_mounted == 0 or host_filesystem_broken
-          description: Programs miss its files. While it is not mounted, their new files
-            fill another disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskMissing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, missing disk alert
-            cleared'
-          runbook_url: /runbooks/HostDiskMissing
-          summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} {{if $value}}gives
-            I/O errors{{else}}is not mounted{{end}}. Check its disk and cable'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostDiskMissing"}and gjallarhorn:alert:lasted>=120
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostDiskReadOnly
-        annotations:
-          action: Copy what you need before you reboot. Then read `sudo dmesg -T | tail
-            -50`.
-          condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly)
-            == 1
-          description: Linux stops writing after an error. The disk or SD card may be failing.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskReadOnly",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, read-only alert
-            cleared'
-          runbook_url: /runbooks/HostDiskReadOnly
-          summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} has become read-only,
-            nothing is saved there. Copy its data, then read dmesg'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostDiskReadOnly"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: DiskFailing
-        annotations:
-          action: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
-          condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning
-            > 0
-          description: Disks that report this often stop within days or weeks. In a ZFS
-            pool, the other disks still have the data.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
-            disk {{$labels.device}}, failing disk alert cleared'
-          runbook_url: /runbooks/DiskFailing
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
-        expr: |
-          gjallarhorn:alert:value{alertname="DiskFailing"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: DiskErrors
-        annotations:
-          action: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Copy what you need from it ({{$labels.device}}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
-          condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
-          description: The file system found damaged data within the last day. Many systems
-            then stop all writing, although the disk still looks writable.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}}, errors alert cleared
-          runbook_url: /runbooks/DiskErrors
-          subjects: '{{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
-          summary: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
-        expr: gjallarhorn:alert:value{alertname="DiskErrors"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: EccNotReported
-        annotations:
-          action: 'Load the driver for the memory controller: `sudo modprobe amd64_edac`
-            on AMD; the runbook has those for Intel. A board may have to show it first,
-            in its firmware settings.'
-          condition: house_ecc_reported == 0
-          description: The memory has ECC, which corrects errors. Without the driver the
-            kernel reports no error, corrected or not.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: memory driver alert cleared'
-          runbook_url: /runbooks/EccNotReported
-          summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory
-            module, its driver is missing. Load the EDAC driver'
-        expr: |
-          gjallarhorn:alert:value{alertname="EccNotReported"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: MainsLost
-        annotations:
-          action: Check whether the whole house has no power or only a fuse is out. If it
-            lasts, shut down servers with disks before the battery is empty. The runbook
-            has the steps.
-          condition: house_ups_status{status="OB"} == 1 or house_ups_status{status="DISCHRG"}
-            == 1 and on (ups) house_ups_battery_charge_ratio < 0.8
-          description: The UPS supplies its devices from the battery. When that is empty,
-            they stop without a warning.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.ups "UPS"}}: power cut alert cleared'
-          runbook_url: /runbooks/MainsLost
-          summary: '{{or $labels.ups "UPS"}}: power cut{{with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})/60`
-            $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}},
-            running on battery{{end}}. Shut down what can wait'
-        expr: gjallarhorn:alert:value{alertname="MainsLost"}and gjallarhorn:alert:lasted>=30
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: UpsBatteryLow
-        annotations:
-          action: Shut down every server that the UPS supplies, those with disks first.
-            The runbook has the command.
-          condition: house_ups_status{status="LB"} == 1
-          description: There is no mains power, and the battery lasts only for a few minutes.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.ups "UPS"}}: low battery alert cleared'
-          runbook_url: /runbooks/UpsBatteryLow
-          summary: '{{or $labels.ups "UPS"}}: battery nearly empty, everything on it stops
-            within minutes. Shut down now'
-        expr: gjallarhorn:alert:value{alertname="UpsBatteryLow"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: UpsBatteryOld
-        annotations:
-          action: Order the battery for this model; most can be replaced while the UPS runs.
-            Then test the new one, as the runbook says.
-          condition: house_ups_status{status="RB"} == 1
-          description: The UPS has tested its battery and asks for a new one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.ups "UPS"}}: worn battery alert cleared'
-          runbook_url: /runbooks/UpsBatteryOld
-          summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops
-            everything. Order a new one'
-        expr: |
-          gjallarhorn:alert:value{alertname="UpsBatteryOld"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: UpsNotProtecting
-        annotations:
-          action: Read the display of the UPS, and check its load. Shut a server down before
-            you unplug it.
-          condition: house_ups_status{status=~"OFF|BYPASS|OVER"} == 1
-          description: In this state the battery does not supply its devices in a power
-            cut.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsNotProtecting",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{or $labels.ups "UPS"}}: UPS protection alert cleared'
-          runbook_url: /runbooks/UpsNotProtecting
-          summary: |-
-            {{or $labels.ups "UPS"}}: UPS is {{if
-            eq $value 3.0}}switched off and protects nothing. Switch it on{{else if eq $value 2.0}}on bypass and protects nothing. Read its display{{else}}overloaded, a power cut would stop everything. Take a device off it{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="UpsNotProtecting"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: UpsSilent
-        annotations:
-          action: 'See the reason: `curl localhost:19134/explain/house` on {{stripPort $labels.instance}}.
-            Most often unplugging the USB cable and plugging it in again helps.'
-          condition: house_ups_up == 0
-          description: Its server (NUT) does not answer or has no current data. It is unknown
-            whether there is mains power.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.ups}}: silent UPS alert cleared'
-          runbook_url: /runbooks/UpsSilent
-          summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed.
-            Check its USB cable'
-        expr: gjallarhorn:alert:value{alertname="UpsSilent"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: GatewayDown
-        annotations:
-          action: Look at the gateway's lights, then unplug it for ten seconds. If it runs,
-            check the cable between it and the switch.
-          condition: max(house_probe_success{layer="gateway"}) == 0
-          description: Neither the gateway nor anything outside of the house answers.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GatewayDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: 'home: gateway alert cleared'
-          runbook_url: /runbooks/GatewayDown
-          summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
-        expr: |
-          gjallarhorn:alert:value{alertname="GatewayDown"}and gjallarhorn:alert:lasted>=180
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: InternetDown
-        annotations:
-          action: Look at the lights of the modem and restart it. If that does not help,
-            ask the provider about an outage.
-          condition: max(house_probe_success{layer="internet"}) == 0
-          description: Backups to other places, certificates and updates have to wait, and
-            so do these messages.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="InternetDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: 'home: internet alert cleared'
-          runbook_url: /runbooks/InternetDown
-          summary: 'home: no internet, nothing outside of the house answers. Check the modem,
-            then call the provider'
-        expr: |
-          gjallarhorn:alert:value{alertname="InternetDown"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: DnsDown
-        annotations:
-          action: 'Restart the DNS server of the house. Until it works, a device can use
-            another one: 9.9.9.9.'
-          condition: max(house_probe_success{layer="dns"}) == 0
-          description: 'For most programs this is the same as no internet: websites do not
-            open, and images are not pulled.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DnsDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: 'home: DNS alert cleared'
-          runbook_url: /runbooks/DnsDown
-          summary: 'home: names are not resolved, the internet itself works. Restart the
-            DNS server (gateway, Pi-hole)'
-        expr: gjallarhorn:alert:value{alertname="DnsDown"}and gjallarhorn:alert:lasted>=180
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: WebsiteDown
-        annotations:
-          action: 'See how it fails, on the host that watches it: `curl localhost:19134/explain/house`.
-            An error 502 or 503 comes from the ingress: its pod does not run.'
-          condition: house_probe_success{layer="web"} == 0
-          description: It does not answer, or answers with an error.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: website alert cleared'
-          runbook_url: /runbooks/WebsiteDown
-          summary: '{{$labels.target}}: website {{with query (printf `max(house_website_status{target=%q})>=400`
-            $labels.target)}}answers with the error {{(first .).Value}}{{else}}does not
-            work{{end}}. Check its pod and the ingress'
-        expr: |
-          gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: PortDown
-        annotations:
-          action: 'See how it fails, on the host that watches it: `curl localhost:19134/explain/house`.'
-          condition: max by (target) (house_probe_success{layer="tcp"}) == 0
-          description: The device is off or cut off, or its service has stopped.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PortDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: '{{stripPort $labels.target}}'
-          over: '{{$labels.target}}: port alert cleared'
-          runbook_url: /runbooks/PortDown
-          summary: '{{$labels.target}}: port takes no connections. Check the device and
-            its service'
-        expr: gjallarhorn:alert:value{alertname="PortDown"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: WebsiteCertExpiring
-        annotations:
-          action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate
-            -A`. Without it: `sudo certbot renew`.'
-          condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
-          description: Certificates are renewed weeks before their end. This one was not.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: certificate alert cleared'
-          runbook_url: /runbooks/WebsiteCertExpiring
-          summary: |-
-            {{$labels.target}}: certificate{{if
-            le $value 0.0}} has expired, browsers refuse the website{{else if lt $value 2.0}} ends in less than 2 days, then browsers refuse it{{else}} ends in {{printf "%.0f" $value}} days, then browsers refuse it{{end}}. Renew it
-        expr: |
-          gjallarhorn:alert:value{alertname="WebsiteCertExpiring"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: PiUnderVoltage
-        annotations:
-          action: Give it a short, thick cable and its official power supply. Shut down
-            one board at a time for that, and on a node first ask `curl --fail-with-body
-            -G localhost:19137/v1/safe-to-stop -d node=NODE`.
-          condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m])
-            > 0 or rpi_throttle_active{condition="under_voltage"} == 1
-          description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
-            to cope; a deeper drop corrupts the SD card or resets the board.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltage",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: power supply alert cleared'
-          runbook_url: /runbooks/PiUnderVoltage
-          summary: '{{stripPort $labels.instance}}: power supply too weak: {{if gt $value
-            0.0}}{{$value}} voltage {{if eq $value 1.0}}drop{{else}}drops{{end}} in 10 min{{else}}below
-            4.63 V the whole time{{end}}. Check cable and charger'
-        expr: gjallarhorn:alert:value{alertname="PiUnderVoltage"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: PiUnderVoltageSinceBoot
-        annotations:
-          action: Check the cable first, then the power supply, then USB disks.
-          condition: rpi_reset_cause{cause="under_voltage"} == 1 or rpi_throttle_occurred_since_boot{condition="under_voltage"}
-            == 1
-          description: The board has recorded that its voltage was too low. The exporter
-            itself has seen no drop.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: voltage drop at boot alert cleared'
-          runbook_url: /runbooks/PiUnderVoltageSinceBoot
-          summary: '{{stripPort $labels.instance}}: {{if eq $value 2.0}}was reset by a voltage
-            drop or a pulled plug. Check cable and power supply{{else}}voltage dropped at
-            least once since boot, before the exporter started. Check the cable{{end}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: PiThrottled
-        annotations:
-          action: 'Find the cause: `curl localhost:19134/explain/pi`. If the board is hot,
-            check fan, dust and airflow. If not, check the power supply.'
-          condition: rpi_throttle_active{condition!="under_voltage"} == 1
-          description: The firmware runs the CPU slower than Linux asks for. Everything
-            on this board is slow, and tools such as `top` still show full speed.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiThrottled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: CPU throttling alert cleared'
-          runbook_url: /runbooks/PiThrottled
-          summary: |-
-            {{$at:=(first (query (printf `max(max_over_time(timestamp(rpi_throttle_active{instance=%q,condition!="under_voltage"}==1 unless(rpi_throttle_active{condition="soft_temperature_limit"}unless on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80)))[10m:5s]))or vector(time())` $labels.instance))).Value}}{{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"}@ %f)` $labels.instance $at)}}{{stripPort $labels.instance}}: CPU{{with
-            query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"}and on(job,instance)rpi_throttle_active==1)[5m:5s]@ %f)or rpi_clock_measured_hertz{instance=%q,clock="arm"})/1e9` $labels.instance $at $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})/1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q}@ %f==1` $labels.instance $at)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])==1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q}@ %f>0` $labels.instance $at)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="PiThrottled"}and gjallarhorn:alert:lasted>=120
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: PiTooHot
-        annotations:
-          action: 'Open the case or point a fan at the board. Then see what uses the CPU:
-            `top`.'
-          condition: rpi_temperature_celsius >= ignoring (limit) rpi_temperature_limit_celsius{limit="throttle_hard"}
-            - 1
-          description: The CPU is at its temperature limit and runs as slowly as it can.
-            At 110 °C the board switches itself off.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiTooHot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: CPU temperature alert cleared'
-          runbook_url: /runbooks/PiTooHot
-          summary: |-
-            {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if
-            query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
-        expr: gjallarhorn:alert:value{alertname="PiTooHot"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: PiFanStalled
-        annotations:
-          action: Look at the fan. If it does not spin, check its plug and whether something
-            blocks it.
-          condition: rpi_fan_stalled == 1
-          description: The fan is switched on but does not turn, so the CPU may overheat.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: fan {{$labels.fan}}, not spinning alert
-            cleared'
-          runbook_url: /runbooks/PiFanStalled
-          summary: '{{stripPort $labels.instance}}: fan {{$labels.fan}} is not spinning.
-            Check its plug'
-        expr: |
-          gjallarhorn:alert:value{alertname="PiFanStalled",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: PiFanGone
-        annotations:
-          action: 'Push the plug in until it clicks, then reboot as the runbook says: the
-            fan is only detected at boot.'
-          condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
-          description: This board had a fan within the last day and has now booted without
-            it.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: missing fan alert cleared'
-          runbook_url: /runbooks/PiFanGone
-          summary: '{{stripPort $labels.instance}}: fan was not detected at boot, nothing
-            cools this board. Check its plug, then reboot'
-        expr: |
-          gjallarhorn:alert:value{alertname="PiFanGone",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: PiRtcCellLow
-        annotations:
-          action: Replace the battery (ML-2020 if it gets charged). Never charge a battery
-            that is not rechargeable.
-          condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
-          description: The battery that keeps the clock running while the board is off is
-            almost empty.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_group!~".*-optional",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: clock battery alert cleared'
-          runbook_url: /runbooks/PiRtcCellLow
-          summary: '{{stripPort $labels.instance}}: clock battery at {{printf "%.1f" $value}}
-            V, the time is lost without power. Replace it'
-        expr: |
-          gjallarhorn:alert:value{alertname="PiRtcCellLow",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: PrometheusNotStoring
-        annotations:
-          action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. Correct
-            the time.{{else}}`df -h`. Free some space, or read `sudo dmesg`.{{end}}'
-          description: Prometheus has no sample of the last five minutes. Nothing is monitored.
-          over: 'prometheus: missing data alert cleared'
-          runbook_url: /runbooks/PrometheusNotStoring
-          summary: 'prometheus: stores no data, so no other alert can fire. {{if $labels.cause}}Its
-            clock is behind its data, run timedatectl{{else}}Check whether its disk is full{{end}}'
-        expr: |
-          label_replace(absent(up)and on()last_over_time(up[100y]offset-100y1m),"cause","clock","","")or on()absent(up)
-        for: 300s
-        labels:
-          severity: critical
-      - alert: PrometheusNotStoring
-        annotations:
-          action: 'Check the disk: `df -h`. The reason is in the log: `kubectl -n $(kubectl
-            get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'') logs -l app.kubernetes.io/name=prometheus
-            --tail 100`.'
-          condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
-          description: Alerts still fire. When its disk is full, Prometheus stores nothing
-            more, and no alert can fire.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PrometheusNotStoring",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: Prometheus storage alert cleared'
-          runbook_url: /runbooks/PrometheusNotStoring
-          summary: '{{stripPort $labels.instance}}: Prometheus cannot compact its data,
-            it stops storing next. Check its disk with df -h'
-        expr: |
-          gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: AlertmanagerNotSending
-        annotations:
-          action: 'Read the reason: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
-            logs -l app.kubernetes.io/name=alertmanager --tail 50`. If it is the router,
-            compare both tokens: `kubectl -n gjallarhorn exec gjallarhorn-router-0 -- /gjallarhorn-router
-            check --allow-unauthenticated`.'
-          condition: increase(alertmanager_notifications_failed_total[10m]) > 0
-          description: Alertmanager has failed to deliver by {{$labels.integration}} for
-            15 min. It keeps trying.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AlertmanagerNotSending",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: Alertmanager {{$labels.integration}}, failed
-            messages alert cleared'
-          runbook_url: /runbooks/AlertmanagerNotSending
-          summary: '{{stripPort $labels.instance}}: Alertmanager cannot send by {{$labels.integration}},
-            alerts may not reach you. Read its log'
-        expr: |
-          gjallarhorn:alert:value{alertname="AlertmanagerNotSending"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskFailing
-        annotations:
-          action: |-
-            Check that there is a good backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
-          condition: smart_disk_failing == 1
-          description: |-
-            Disks that report this often stop within days or weeks.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its report: `sudo smartctl -iHA {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
-            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
-          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
-            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, failing disk alert cleared
-          runbook_url: /runbooks/SmartDiskFailing
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}{{with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
-        expr: gjallarhorn:alert:value{alertname="SmartDiskFailing"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskGone
-        annotations:
-          action: 'Reconnect or replace it; a controller''s volume stays degraded until
-            it shows a rebuild. If you removed it on purpose, list {{$labels.serial}} under
-            `smart: ignore:` in the exporter''s configuration.'
-          condition: smart_disk_gone_timestamp_seconds
-          description: A RAID volume hides that a disk has died, until the next one does.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), check its rebuild,
-            missing disk alert cleared'
-          runbook_url: /runbooks/SmartDiskGone
-          summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it
-            may be dead. Check its RAID or LVM volume'
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartErrorsGrowing
-        annotations:
-          action: |-
-            {{if
-            query (printf `smart_disk_info{instance=%q,serial=%q,medium="nvme",device=~"sd.*"}` $labels.instance $labels.serial)}}Check the backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). If the count grows,{{else}}Check the backup, then test the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows,{{end}} {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
-          condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
-            > 0
-          description: |-
-            The disk cannot read some sectors, or has counted new errors within three days{{range
-            $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
-            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
-          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
-            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared
-          runbook_url: /runbooks/SmartErrorsGrowing
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
-        expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartErrorsOld
-        annotations:
-          action: 'See its counts, and test it as the runbook says: `curl localhost:19134/explain/smart`.'
-          condition: smart_disk_errors{kind!~"cable|pending"} >= 50
-          description: A disk with so many errors fails more often than others. New errors
-            get a warning.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsOld",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old errors alert cleared
-          runbook_url: /runbooks/SmartErrorsOld
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartErrorsOld"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
-      - alert: SmartCableErrors
-        annotations:
-          action: Switch the host off, then reseat or replace the data cable of this disk,
-            or move the disk to another bay.
-          condition: smart_disk_errors_new{kind="cable"} >= 2
-          description: |-
-            Data was damaged between the disk and its controller. A new disk would not help.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, cable alert cleared
-          runbook_url: /runbooks/SmartCableErrors
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new CRC {{if eq $value 1.0}}error{{else}}errors{{end}}. Check its cable
-        expr: gjallarhorn:alert:value{alertname="SmartCableErrors"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskWorn
-        annotations:
-          action: |-
-            Plan to replace the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
-          condition: 100 * smart_disk_wear_ratio >= 90
-          description: |-
-            This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
-            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
-          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
-            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, wear alert cleared
-          runbook_url: /runbooks/SmartDiskWorn
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is {{$value}} % worn. Plan a new disk
-        expr: gjallarhorn:alert:value{alertname="SmartDiskWorn"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartDiskHot
-        annotations:
-          action: Check that the fans turn and that air reaches the disk. An NVMe disk may
-            need a heat sink.
-          condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius
-            > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}
-          description: |-
-            For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, heat alert cleared
-          runbook_url: /runbooks/SmartDiskHot
-          summary: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartDiskHot"}and gjallarhorn:alert:lasted>=1500
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SmartReadingOld
-        annotations:
-          action: 'See the reason: `curl localhost:19134/explain/smart`. If the disk only
-            sleeps, list it under `smart: wake:` in the configuration.'
-          condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds
-            > 8 * 86400
-          description: |-
-            The health of this disk is unknown, and its other SMART alerts cannot fire.{{with
-            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old SMART data alert cleared
-          runbook_url: /runbooks/SmartReadingOld
-          summary: |-
-            {{stripPort $labels.instance}}: no SMART data of disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
-            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run curl localhost:19134/explain/smart
-        expr: |
-          gjallarhorn:alert:value{alertname="SmartReadingOld"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ExporterDown
-        annotations:
-          action: |-
-            {{if
-            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
-          condition: up{job=~".*gjallarhorn-exporter.*"} == 0
-          description: |-
-            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}}, {{end}}{{.Labels.host}}{{end}} went away together, and are not monitored. Look at what they share: the power, or the switch.{{else if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{.Labels.host}}{{end}}{{end}}
-          over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
-            cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
-          runbook_url: /runbooks/ExporterDown
-          summary: |-
-            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}network and allow-from{{else}}power and network{{end}}{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}its service and allow-from{{else}}power and network{{end}}{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: ExporterDown
-        annotations:
-          action: |-
-            {{if
-            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
-          condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
-          description: |-
-            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}}, {{end}}{{.Labels.host}}{{end}} went away together, and are not monitored. Look at what they share: the power, or the switch.{{else if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{.Labels.host}}{{end}}{{end}}
-          over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
-            cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
-          runbook_url: /runbooks/ExporterDown
-          summary: |-
-            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
-            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}network and allow-from{{else}}power and network{{end}}{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}its service and allow-from{{else}}power and network{{end}}{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted>=600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RoleMissing
-        annotations:
-          action: |-
-            {{if
-            $value}}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{end}}
-          condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
-            gjallarhorn_role_active == 0
-          description: This host had ZFS before, and now its kernel module is not loaded.
-            No pool on it can be used or monitored.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
-          runbook_url: /runbooks/RoleMissing
-          summary: '{{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more,
-            all its pools are unavailable. Run sudo modprobe zfs{{else}}answers without
-            ZFS, its pools are not monitored. Is another machine at its address?{{end}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}and gjallarhorn:alert:lasted>=240
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: RoleMissing
-        annotations:
-          action: 'See what the exporter looks for: `kubectl -n gjallarhorn exec $(kubectl
-            -n gjallarhorn get pods -o name -l app.kubernetes.io/component=exporter --field-selector
-            spec.nodeName={{ $labels.instance }}) -- /gjallarhorn-exporter discover --root
-            /host`.'
-          condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance,
-            role) gjallarhorn_role_active == 0
-          description: The exporter monitored this on the host before and no longer finds
-            it. It was removed, or a container does not see the host's files.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: missing {{$labels.role}} role alert cleared'
-          runbook_url: /runbooks/RoleMissing
-          summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}}
-            role any more. Run the runbook''s command'
-        expr: |
-          gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}and gjallarhorn:alert:lasted>=240
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostnameChanged
-        annotations:
-          action: Unless you have renamed the host, give it its address back, and reserve
-            that in your DHCP server.
-          condition: host_name_info unless topk by (job, instance) (1, count_over_time(host_name_info[1d]))
-          description: If this is another machine, the right one is not monitored.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostnameChanged",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: changed hostname alert cleared'
-          runbook_url: /runbooks/HostnameChanged
-          summary: '{{stripPort $labels.instance}}: a machine called {{$labels.nodename}}
-            answers at its address now. Check that address'
-        expr: |
-          gjallarhorn:alert:value{alertname="HostnameChanged"}and gjallarhorn:alert:lasted>=1200
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SourceBlocked
-        annotations:
-          action: Run `sudo dmesg -T | tail -50` and look for a disk that is named again
-            and again. Do not run `zpool` or `zfs` yet, they would hang too.
-          condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"})
-            > 60
-          description: A call from the exporter to ZFS does not return ({{$labels.source}}).
-            Most often a disk or controller neither answers nor reports an error.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: ZFS hang alert cleared'
-          runbook_url: /runbooks/SourceBlocked
-          summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration
-            $value}}, a disk may be dead. Check dmesg -T'
-        expr: |
-          gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: SourceBlocked
-        annotations:
-          action: Run `sudo dmesg -T | tail -50` and look for errors of the disk or the
-            firmware.
-          condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"})
-            > 60
-          description: A call from the exporter to the kernel does not return. Its metrics
-            are dropped after a few minutes, and alerts that need them cannot fire.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, hanging
-            read alert cleared'
-          runbook_url: /runbooks/SourceBlocked
-          summary: '{{stripPort $labels.instance}}: reading {{$labels.role}} {{$labels.source}}
-            has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg
-            -T'
-        expr: |
-          gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SourceStale
-        annotations:
-          action: |-
-            {{if
-            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `curl localhost:19134/explain/pi`.{{else}}See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}`.{{end}}
-          condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or
-            gjallarhorn_source_up == 0
-          description: The exporter cannot read {{$labels.source}}. Old metrics are dropped,
-            and alerts that need them cannot fire.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, missing
-            data alert cleared'
-          runbook_url: /runbooks/SourceStale
-          summary: |-
-            {{stripPort $labels.instance}}: {{if
-            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}the exporter may not ask the firmware, throttling is not monitored. Add a udev rule{{else}}no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end}}. Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SourceLost
-        annotations:
-          action: 'Check for a kernel crash: `sudo dmesg -T | grep -iE ''oops|BUG|killed''`.
-            If there is none, restart the exporter as the runbook says.'
-          condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
-            == 1
-          description: 'The child process that makes the kernel calls is gone. The exporter
-            does not start a new one: after a kernel crash it would hang.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, dead
-            helper alert cleared'
-          runbook_url: /runbooks/SourceLost
-          summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}}
-            {{$labels.source}} died. Check dmesg -T, then restart the exporter'
-        expr: gjallarhorn:alert:value{alertname="SourceLost"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: SeriesLeftOut
-        annotations:
-          action: 'See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let
-            the role watch less, or report it as a bug if that finds nothing.'
-          condition: gjallarhorn_series_dropped > 0
-          description: |-
-            {{range
-            query (printf `topk(1,gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end}}Alerts and dashboards cannot show what is not on the exporter's page.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.role}}, left-out series alert
-            cleared'
-          runbook_url: /runbooks/SeriesLeftOut
-          summary: '{{stripPort $labels.instance}}: {{printf "%.0f" $value}} {{$labels.role}}
-            series left out, alerts may be missing'
-        expr: |
-          gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted>=900
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ExporterConfigRefused
-        annotations:
-          action: |-
-            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}See the reason: `sudo tail /var/log/containers/gjallarhorn-* -n 20`.{{with
-            $hosts}}{{if eq (first .).Labels.mistake "no backup left"}} Restore the backup targets. To drop them all on purpose, write `targets: {}` in their place.{{end}}{{end}}
-          condition: gjallarhorn_config_refused == 1
-          description: |-
-            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}Your change has no effect{{range
-            $at, $one:=$hosts}}{{if $at}},{{else}} in {{.Labels.file}} on{{end}} {{stripPort .Labels.instance}}{{end}}. With the chart, correct its value {{if match "exporter-(quorum|backup)$" $labels.job}}{{reReplaceAll "^.*-" "" $labels.job}}{{else}}exporter{{end}}.config.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterConfigRefused",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          nodes: |-
-            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}{{if
-            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{stripPort .Labels.instance}}{{end}}{{end}}
-          over: '{{stripPort $labels.instance}}: exporter configuration alert cleared'
-          runbook_url: /runbooks/ExporterConfigRefused
-          summary: |-
-            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}{{if
-            gt (len $hosts) 1}}home: {{len $hosts}} exporters{{else}}{{stripPort $labels.instance}}: exporter{{end}} cannot use {{with $hosts}}{{with (first .).Labels}}{{reReplaceAll "^.*/" "" .file}} ({{.mistake}}){{end}}{{else}}its configuration{{end}}, the last good one runs
-        expr: |
-          gjallarhorn:alert:value{alertname="ExporterConfigRefused"}and gjallarhorn:alert:lasted>=120
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RulesFailing
-        annotations:
-          action: Find the error on the rules page of Prometheus, or with `kubectl -n $(kubectl
-            get prometheus -A -o jsonpath='{.items[0].metadata.namespace}') logs -l app.kubernetes.io/name=prometheus
-            --tail 200`.
-          condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
-          description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often
-            because two jobs scrape the same host.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{reReplaceAll "^.*;" "" $labels.rule_group}},
-            failing rules alert cleared'
-          runbook_url: /runbooks/RulesFailing
-          summary: '{{stripPort $labels.instance}}: rules in {{reReplaceAll "^.*;" "" $labels.rule_group}}
-            fail, alerts may be missing. Read the log of Prometheus'
-        expr: |
-          gjallarhorn:alert:value{alertname="RulesFailing"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: Watchdog
-        annotations:
-          action: Nothing to do. If it stops, check Prometheus and Alertmanager.
-          description: A test alert that always fires. If it no longer arrives, real alerts
-            do not arrive either.
-          evidence: |-
-            {{$now:=query "floor(vector(time()))"|first|value | printf "%.0f"}}running {{$now}} {{query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))`|first|value | printf "%.0f"}} Watchdog{{range
-            query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)`}}
-            no_data {{$now}} {{printf "%.0f" .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}{{end}}{{range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)`}}
-            {{.Labels.alert_state}} {{printf "%.0f %.0f" .Value .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}{{end}}
-          over: 'prometheus: heartbeat lost, always-on alert cleared'
-          runbook_url: /runbooks/Watchdog
-          summary: 'prometheus: alerts get from the rules to the router (heartbeat, always
-            on)'
-        expr: |
-          group(last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])unless on()(gjallarhorn:alert:state{alertname="Watchdog"}offset 2m unless on()gjallarhorn:current{alertname="Watchdog"})or last_over_time(gjallarhorn:alert:value{alertname="Watchdog"}[1d])and on()absent(up))
-        labels:
-          severity: info
-      - alert: RouterDown
-        annotations:
-          action: 'On {{stripPort $labels.instance}}: `kubectl -n gjallarhorn get pods -o
-            wide`, then `sudo tail /var/log/containers/gjallarhorn-router-* -n 50`.'
-          condition: up{job=~".*gjallarhorn-router.*"} == 0 or gjallarhorn_router_delivery_up
-            == 0
-          description: While the router is down or no target takes its messages, nobody
-            is notified. If the router itself has sent this, correct its scrape job.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: router down alert cleared'
-          runbook_url: /runbooks/RouterDown
-          summary: '{{stripPort $labels.instance}}: {{if eq $value 1.0}}no target takes
-            the alert router''s messages, alerts are missing. Read its log{{else}}Prometheus
-            cannot reach the alert router, alerts may be missing. Check that it runs{{end}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: critical
-      - alert: RouterDown
-        annotations:
-          action: Open the targets page of Prometheus. The name of the job must contain
-            `gjallarhorn-router`.
-          condition: absent(up{job=~".*gjallarhorn-router.*"})
-          description: Alerts may still be delivered, but Prometheus does not monitor the
-            router that delivers them.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: 'prometheus: missing router job alert cleared'
-          runbook_url: /runbooks/RouterDown
-          summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
-            the PodMonitor'
-        expr: |
-          gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RouterOldestUndelivered
-        annotations:
-          action: 'See the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0 --
-            /gjallarhorn-router explain`, or `sudo tail /var/log/containers/gjallarhorn-router-*
-            -n 50`.'
-          condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds)
-            > 120
-          description: The router cannot deliver to {{$labels.target}} at the moment. It
-            keeps retrying and marks the message as late.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterOldestUndelivered",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.target}}, late messages alert
-            cleared'
-          runbook_url: /runbooks/RouterOldestUndelivered
-          summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has
-            been waiting for {{humanizeDuration $value}}. Run the runbook''s command'
-        expr: |
-          gjallarhorn:alert:value{alertname="RouterOldestUndelivered"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RouterTargetDown
-        annotations:
-          action: 'See the reason: `sudo tail /var/log/containers/gjallarhorn-router-* -n
-            50`. Fix the address or password, then test it: `kubectl -n gjallarhorn exec
-            gjallarhorn-router-0 -- /gjallarhorn-router send-test`.'
-          condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
-          description: '{{$labels.target}} rejects messages: the webhook was deleted, the
-            password is wrong, or the account is blocked. Its alerts wait until this is
-            fixed.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.target}}, rejected messages alert
-            cleared'
-          runbook_url: /runbooks/RouterTargetDown
-          summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages.
-            Check its webhook address or password'
-        expr: |
-          gjallarhorn:alert:value{alertname="RouterTargetDown"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RouterHeartbeatFailing
-        annotations:
-          action: 'See the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0 --
-            /gjallarhorn-router check --allow-unauthenticated`.'
-          condition: gjallarhorn_router_heartbeat_up == 0
-          description: The service outside your house may not tell you when the router or
-            the power fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterHeartbeatFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: heartbeat alert cleared'
-          runbook_url: /runbooks/RouterHeartbeatFailing
-          summary: '{{stripPort $labels.instance}}: the alert router''s heartbeat does not
-            arrive. Check its URL'
-        expr: |
-          gjallarhorn:alert:value{alertname="RouterHeartbeatFailing"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RouterJournalDown
-        annotations:
-          action: 'Check whether the disk is full or read-only: `df -h`, `sudo dmesg -T
-            | tail -50`.'
-          condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0
-          description: Alerts are still delivered from memory, and Alertmanager is asked
-            to send them again. Do not restart the router until the disk works.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterJournalDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: router journal alert cleared'
-          runbook_url: /runbooks/RouterJournalDown
-          summary: '{{stripPort $labels.instance}}: alert router cannot write to disk, a
-            restart would lose alerts. Check df -h and dmesg'
-        expr: |
-          gjallarhorn:alert:value{alertname="RouterJournalDown"}and gjallarhorn:alert:lasted>=60
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: RouterDeadLetters
-        annotations:
-          action: 'Read the messages and the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0
-            -- /gjallarhorn-router explain`.'
-          condition: max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-          description: The target rejected the message for good, or could not be reached
-            for a whole day. Other targets may have got it.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDeadLetters",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: undelivered messages alert cleared'
-          runbook_url: /runbooks/RouterDeadLetters
-          summary: '{{stripPort $labels.instance}}: {{$value}} {{if eq $value 1.0}}message{{else}}messages{{end}}
-            could not be delivered, the router gave up. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RouterDeadLetters"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-zfs-io
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups: []
----
-# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
-apiVersion: monitoring.coreos.com/v1
-kind: PrometheusRule
-metadata:
-  name: gjallarhorn-rules-zfs
-  labels:
-    app.kubernetes.io/component: rules
-    app.kubernetes.io/instance: gjallarhorn
-    app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
-    release: kube-prometheus-stack
-spec:
-  groups:
-    -
-      name: gjallarhorn-zfs
-      rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
-        labels: {}
-        record: gjallarhorn:alert:open
-      - expr: |
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
-        labels:
-          alert_state: open
-        record: gjallarhorn:current
-      - expr: |
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})
-        labels: {}
-        record: gjallarhorn:held
-      - expr: |
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
       - expr: |
@@ -4079,7 +346,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"}>=3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"}<600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
+          label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"}>=3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"}<645,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupPoolUnknown
@@ -4170,7 +437,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_disk_info unless on(job,instance,pool,vdev)zfs_disk_info unless on(alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")unless on(alert_subject)vector(1))or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alert_group=~"gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_disk_info unless on(job,instance,pool,vdev)zfs_disk_info unless on(alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")unless on(alert_subject)vector(1))or gjallarhorn:current{alert_group=~"gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs-io
           alert_state: removed
@@ -4182,95 +449,11 @@ spec:
           zfs_pool_last_scrub_completed_timestamp_seconds or on(job,instance,pool)(zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool)zfs_pool_info)or on(job,instance,pool)(zfs_pool_first_seen_timestamp_seconds and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
         record: gjallarhorn:term:last_scrub
       - expr: |
-          label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsPoolSuspended
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}offset 2m==1))or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsPoolUnavailable
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)>60,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsPoolStalled
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(zfs_pool_imported==0,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolMissing"}and on(job,instance,pool)(zfs_pool_imported)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsPoolMissing
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
           label_join(time()-zfs_pool_removed_timestamp_seconds<3600,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolRemoved"}and on(job,instance,pool)(zfs_pool_removed_timestamp_seconds or zfs_pool_state)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolRemoved
           severity: info
-        record: gjallarhorn:check
-      - expr: |
-          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed>0)<=0 or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"})<=0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsRedundancyExhausted
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or(zfs_pool_state{state="degraded"}==0)+1 and on(job,instance,pool)zfs_pool_failed_disks or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"}>=15,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0 unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsPoolDegraded
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(zfs_pool_data_errors>0 unless on(job,instance,pool)max_over_time(zfs_pool_state{state="suspended"}[5m])==1 or on(job,instance,pool)(zfs_pool_data_errors>0)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsDataErrors"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsDataErrors
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          label_join(count by(job,instance,pool)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0 and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))>=3>count by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool,vdev)zfs_vdev_errors_total or zfs_vdev_errors_total>0 unless on(job,instance,pool,vdev)zfs_vdev_info))
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsErrorsOnMostDisks
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))>0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsDeviceErrors
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(zfs_disk_drops>0,"alert_id","/","job","instance","pool","guid")or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_drops
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsDiskDropped
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))-on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsDiskSlow
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |
-          label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state and on(job,instance,pool)zfs_vdev_info
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsSpareFailed
-          severity: warning
         record: gjallarhorn:check
       - expr: |
           label_join(zfs_scan_active{function="resilver"}==1 and on(job,instance,pool)max by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}or zfs_scan_active{function="resilver"}==0 or changes(zfs_scan_issued_bytes{function="resilver"}[15m])>0)
@@ -4294,52 +477,65 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(gjallarhorn:term:percent_full>=95 and on(job,instance,pool)(zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h]))<=0.001*zfs_pool_size_bytes or on(job,instance,pool)(gjallarhorn:term:percent_full>=95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"}>=300,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
-        labels:
-          alert_group: gjallarhorn-zfs
-          alertname: ZfsPoolFull
-          severity: critical
-        record: gjallarhorn:check
-      - expr: |
-          gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)gjallarhorn_role_expected{role="zfs"}==0 or gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1 or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolStalled|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance)zfs_up==1 and on(alertname,pool)ALERTS unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1 or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolCapacity"}and on(job,instance)zfs_up==1 and on(alertname,pool)ALERTS unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs
           alert_state: removed
         record: gjallarhorn:check
       - expr: |
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()-86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
         labels: {}
         record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-backup-upkeep
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-backup
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-backup-coverage
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-datasets
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-zfs-io
+        record: gjallarhorn:alert:evaluated
       - expr: vector(time())
         labels:
           alert_group: gjallarhorn-zfs
         record: gjallarhorn:alert:evaluated
       - expr: |
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: BackupTakesTooLong
@@ -4846,7 +1042,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}}
             {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run curl localhost:19134/explain/backup'
         expr: |
-          gjallarhorn:alert:value{alertname="BackupsLeftOut"}and gjallarhorn:alert:lasted>=900
+          gjallarhorn:alert:value{alertname="BackupsLeftOut"}and gjallarhorn:alert:lasted>=840
         labels:
           alert_group: ""
           alert_id: ""
@@ -5149,6 +1345,4109 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: ZfsPoolRemoved
+        annotations:
+          action: If it was a mistake, write nothing to its disks, and import it as the
+            runbook says. That also works for a destroyed pool.
+          condition: time() - zfs_pool_removed_timestamp_seconds < 3600
+          description: '{{$labels.pool}} was in use and is not any more. It is no longer
+            watched, and not missed after a reboot.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolRemoved",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, removed pool alert
+            cleared'
+          runbook_url: /runbooks/ZfsPoolRemoved
+          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} was exported or
+            destroyed. Nothing to do if that was you'
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolRemoved"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: ZfsResilverStalled
+        annotations:
+          action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo
+            zpool iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
+          condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
+          description: Until the resilver has finished, {{$labels.pool}} can lose fewer
+            disks than it was built for.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsResilverStalled",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, stalled resilver
+            alert cleared'
+          runbook_url: /runbooks/ZfsResilverStalled
+          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered
+            anything for 3 hours. Check dmesg -T'
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsResilverStalled"}and gjallarhorn:alert:lasted>=10800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ZfsScrubOverdue
+        annotations:
+          action: |-
+            {{if
+            query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool)}}Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it.{{else}}Start one: `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
+          condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
+          description: A scrub reads all data and repairs silent corruption while there
+            is still a good copy.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsScrubOverdue",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, overdue scrub alert
+            cleared'
+          runbook_url: /runbooks/ZfsScrubOverdue
+          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for
+            {{$value}} days. Run sudo zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsScrubOverdue"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ZfsPoolCapacity
+        annotations:
+          action: |-
+            {{$holder:=""}}{{with
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
+          condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
+          description: |-
+            ZFS slows down above 90 %, and writes fail when the pool is full.{{range
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, 90 % full alert
+            cleared'
+          runbook_url: /runbooks/ZfsPoolCapacity
+          summary: |-
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-datasets
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-datastore
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-host-health
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-hosts
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-house
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-microk8s
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-node
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-pi
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-prometheus
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-quorum
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-smart
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups:
+    -
+      interval: 1m
+      name: gjallarhorn-smart
+      rules:
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+        labels: {}
+        record: gjallarhorn:alert:open
+      - expr: |
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1d])and gjallarhorn:alert:open)
+        labels:
+          alert_state: open
+        record: gjallarhorn:current
+      - expr: |
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1d])and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
+      - expr: |
+          label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)>86400,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="CertificateNotRenewed"}and on(exported_namespace,namespace,name)(certmanager_certificate_renewal_timestamp_seconds)
+        labels:
+          alert_group: gjallarhorn-house-certificates
+          alertname: CertificateNotRenewed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-house-certificates"}and on()certmanager_certificate_renewal_timestamp_seconds
+        labels:
+          alert_group: gjallarhorn-house-certificates
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,device)((max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))>min_over_time(max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))[1d:2m]))*on(job,instance,alert_subject)group_left(device)topk by(job,instance,alert_subject)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))or smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}>min_over_time(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])unless on(job,instance,device)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,device,alert_subject)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}
+        labels:
+          alert_group: gjallarhorn-house-disks
+          alertname: DiskBadSectors
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-house-disks"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
+        labels:
+          alert_group: gjallarhorn-house-disks
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(group by(exported_namespace,name)(flux_resource_info{ready=~"False|Unknown",suspended!="True"}or gotk_resource_info{ready=~"False|Unknown",suspended!="true"}),"alert_id","/","exported_namespace","name")or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alertname: FluxStuck
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(name)(argocd_app_info{autosync_enabled="true",sync_status!="Synced"})==1,"alert_id","/","name")or gjallarhorn:current{alertname="ArgoAppStuck"}and on(name)(argocd_app_info{sync_status="Synced"})
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alertname: ArgoAppStuck
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"})==-1,"alert_id","/","exported_namespace","namespace","name")or gjallarhorn:current{alertname="SealedSecretFailed"}and on(exported_namespace,namespace,name)(sealed_secrets_controller_condition_info{condition="Synced"}==1)
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alertname: SealedSecretFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"FluxStuck"}and on()(flux_resource_info or gotk_resource_info)unless on(exported_namespace,name)(flux_resource_info{suspended!="True"}or gotk_resource_info{suspended!="true"})or gjallarhorn:current{alertname=~"ArgoAppStuck"}and on()argocd_app_info or gjallarhorn:current{alertname=~"SealedSecretFailed"}and on()sealed_secrets_controller_condition_info unless on(exported_namespace,namespace,name)sealed_secrets_controller_condition_info
+        labels:
+          alert_group: gjallarhorn-house-gitops
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0 unless on(job,instance,id,name)(ipmi_sensor_state{name=~"(?i).*redund.*"}and on(job,instance,type)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0 unless on(job,instance,id,name)ipmi_sensor_state{name=~"(?i).*redund.*"}))or on(job,instance,id,name)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","",""))>0)and on(job,instance,id,name)gjallarhorn:held{alertname="ServerPartFailed"}>=300,"alert_id","/","job","instance","id","name")or gjallarhorn:current{alertname="ServerPartFailed"}and on(job,instance,id,name)(max by(job,instance,id,name,type)(ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"}>=0 or label_replace(ipmi_fan_speed_state>=0,"type","Fan","","")))
+        labels:
+          alert_group: gjallarhorn-house-ipmi
+          alertname: ServerPartFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(ipmi_up{collector="ipmi"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="BmcUnreadable"}and on(job,instance)(max by(job,instance)(ipmi_up{collector="ipmi"}))
+        labels:
+          alert_group: gjallarhorn-house-ipmi
+          alertname: BmcUnreadable
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"ServerPartFailed"}and on(job,instance)max by(job,instance)(ipmi_up{collector="ipmi"})==1 unless on(job,instance,id,name)(ipmi_sensor_state or ipmi_fan_speed_state)
+        labels:
+          alert_group: gjallarhorn-house-ipmi
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5 or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5+1)and on(job)gjallarhorn:held{alertname="MinioFull"}>=1800,"alert_id","/","job")or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
+        labels:
+          alert_group: gjallarhorn-house-stores
+          alertname: MinioFull
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)>0,"alert_id","/","job")or gjallarhorn:current{alertname="MinioDriveOffline"}and on(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count)
+        labels:
+          alert_group: gjallarhorn-house-stores
+          alertname: MinioDriveOffline
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-house-stores"}and on()up unless on(job)up
+        labels:
+          alert_group: gjallarhorn-house-stores
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+        record: gjallarhorn:term:machines
+      - expr: |
+          label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
+        record: gjallarhorn:term:mounts
+      - expr: |
+          host_filesystem_avail_bytes or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{device=~"/dev/loop.+"}==1)
+        record: gjallarhorn:term:counted
+      - expr: |
+          (gjallarhorn:term:counted and(node_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}or host_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}))
+        record: gjallarhorn:term:system_space
+      - expr: |
+          (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)
+        record: gjallarhorn:term:free_part
+      - expr: |
+          (node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free)/(node_filesystem_files or host_filesystem_files)>=0
+        record: gjallarhorn:term:inodes
+      - expr: |
+          label_replace(host_filesystem_mounted==0 or host_filesystem_broken,"alert_subject","$1","mountpoint","(.*)")
+        record: gjallarhorn:term:lost
+      - expr: label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")
+        record: gjallarhorn:term:serials
+      - expr: |
+          (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+        record: gjallarhorn:term:assessed
+      - expr: |
+          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2 or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<105,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskFull
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100 and(gjallarhorn:term:counted<20*2^30 or gjallarhorn:term:free_part<5/100))or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100)and(gjallarhorn:term:counted<1.1*20*2^30 or gjallarhorn:term:free_part<1.1*5/100)))and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskFilling
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostInodesLow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,mountpoint)(gjallarhorn:term:lost),"alert_id","/","job","instance","mountpoint")or gjallarhorn:current{alertname="HostDiskMissing"}and on(job,instance,mountpoint)(host_filesystem_mounted or host_filesystem_size_bytes)
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskMissing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,mountpoint)(host_filesystem_became_readonly)==1,"alert_id","/","job","instance","mountpoint")or gjallarhorn:current{alertname="HostDiskReadOnly"}and on(job,instance,mountpoint)(host_filesystem_became_readonly)
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskReadOnly
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4)% 4>0 or smartctl_device_available_spare<smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: DiskFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"HostDiskFull|HostDiskFilling|HostInodesLow"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(instance,alert_subject)gjallarhorn:term:lost or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host",source=~"system_disk|other_disks"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)or gjallarhorn:current{alertname=~"HostDiskMissing"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host",source=~"system_disk|other_disks"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)and on(job,instance)host_filesystem_mounted or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
+        labels:
+          alert_group: gjallarhorn-hosts
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join((2*label_replace(max without(cause)(rpi_reset_cause{cause="under_voltage"}==1),"condition","under_voltage","","")unless on(instance)host_boot_age_seconds>1200 or rpi_throttle_occurred_since_boot{condition="under_voltage"}==1 unless on(job,instance)rpi_reset_cause{cause="under_voltage"}==1)unless rpi_throttle_events_total{condition="under_voltage"}>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_reset_cause{cause="under_voltage"}and on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2 or rpi_throttle_occurred_since_boot{condition="under_voltage"}unless on(job,instance)gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"}==2)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiUnderVoltageSinceBoot
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<345,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"}offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiThrottled
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiTooHot
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(rpi_fan_stalled==1 unless on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})<70 or on(job,instance,fan)(rpi_fan_stalled==1)and on(job,instance,fan)gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"}>=300,"alert_id","/","job","instance","fan")or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}and on(job,instance,fan)(rpi_fan_stalled)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiFanStalled
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1 or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}<23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiFanGone",alert_group!~".*-optional"}and on(job,instance)(rpi_fan_expected==1)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiFanGone
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(rpi_rtc_battery_volts>0.5 and rpi_rtc_battery_volts<2.4,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiRtcCellLow",alert_group!~".*-optional"}and on(job,instance)(rpi_rtc_battery_volts>0.5)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiRtcCellLow
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"PiFanGone"}and on(job,instance)(rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiFanStalled"}and on(job,instance)(rpi_fan_stalled or rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts<=0.5)or gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
+        labels:
+          alert_group: gjallarhorn-pi
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total and on(job,instance)prometheus_tsdb_compactions_failed_total offset 15m)
+        labels:
+          alert_group: gjallarhorn-prometheus
+          alertname: PrometheusNotStoring
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)>0,"alert_id","/","job","instance","integration")or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total and on(job,instance,integration)alertmanager_notifications_failed_total offset 8m)
+        labels:
+          alert_group: gjallarhorn-prometheus
+          alertname: AlertmanagerNotSending
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"AlertmanagerNotSending"}and on(job,instance)alertmanager_notifications_failed_total unless on(job,instance,integration)alertmanager_notifications_failed_total
+        labels:
+          alert_group: gjallarhorn-prometheus
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))or on(job,instance,serial)smart_disk_info
+        record: gjallarhorn:term:placed_disks
+      - expr: |
+          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
+        record: gjallarhorn:term:told_by_zfs
+      - expr: |
+          label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=900,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskGone
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartErrorsGrowing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartErrorsOld
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartCableErrors
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskWorn
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3 or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskHot
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartReadingOld
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)(smart_disks_gone==0 or count by(job,instance)(smart_disk_gone_timestamp_seconds))unless on(job,instance,serial)smart_disk_gone_timestamp_seconds or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
+        labels:
+          alert_group: gjallarhorn-smart
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+        labels: {}
+        record: gjallarhorn:fault
+      - expr: |
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+        labels: {}
+        record: gjallarhorn:alert:observed
+      - expr: |
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])^0*time()-86400
+        labels: {}
+        record: gjallarhorn:labels
+      - expr: |
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
+        labels: {}
+        record: gjallarhorn:alert:lasted
+      - expr: |
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+        labels: {}
+        record: gjallarhorn:alert:value
+      - expr: |
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"},"alert_state","no_data","","")
+        labels: {}
+        record: gjallarhorn:alert:state
+      - expr: |
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}
+        labels: {}
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-certificates
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-disks
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-gitops
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-ipmi
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-stores
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-hosts
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-pi
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-prometheus
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-smart
+        record: gjallarhorn:alert:evaluated
+      - expr: |
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+        labels: {}
+        record: gjallarhorn:evidence
+      - alert: CertificateNotRenewed
+        annotations:
+          action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{or $labels.exported_namespace
+            $labels.namespace}} describe certificate {{$labels.name}}`.'
+          condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds)
+            > 86400
+          description: cert-manager tries again and again, and fails. Most often the DNS
+            entry or the token of the DNS provider has changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertificateNotRenewed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate
+            alert cleared'
+          runbook_url: /runbooks/CertificateNotRenewed
+          summary: |-
+            {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with
+            query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}>0)-time())/86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end}}. Run kubectl get challenges -A
+        expr: |
+          gjallarhorn:alert:value{alertname="CertificateNotRenewed"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DiskBadSectors
+        annotations:
+          action: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what
+            is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{$labels.device}}`.'
+          condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
+            > 0
+          description: The disk cannot read these sectors. What was in them is lost, unless
+            a pool or a backup has it.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
+            disk {{$labels.device}}, new bad sectors alert cleared'
+          runbook_url: /runbooks/DiskBadSectors
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
+        expr: |
+          gjallarhorn:alert:value{alertname="DiskBadSectors"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: FluxStuck
+        annotations:
+          action: 'Read the reason in the row that is not ready: `flux get all -A`.'
+          condition: group by (exported_namespace, name) (flux_resource_info{ready=~"False|Unknown",suspended!="True"}
+            or gotk_resource_info{ready=~"False|Unknown",suspended!="true"})
+          description: The cluster keeps running as it was.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="FluxStuck",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux alert cleared'
+          runbook_url: /runbooks/FluxStuck
+          summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it,
+            changes in Git have no effect. Run flux get all -A'
+        expr: gjallarhorn:alert:value{alertname="FluxStuck"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ArgoAppStuck
+        annotations:
+          action: 'Read the reason: `argocd app get {{$labels.name}}`, or open the app in
+            Argo CD.'
+          condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"})
+            == 1
+          description: The cluster keeps running as it was.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.name}}: Argo CD alert cleared'
+          runbook_url: /runbooks/ArgoAppStuck
+          summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect.
+            Run argocd app get {{$labels.name}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="ArgoAppStuck"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SealedSecretFailed
+        annotations:
+          action: 'Encrypt it again with `kubeseal`. If all secrets fail after a new installation,
+            restore the old key instead: the runbook says how.'
+          condition: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"})
+            == -1
+          description: The app that needs this secret keeps the old value, or does not start.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SealedSecretFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: sealed
+            secret alert cleared'
+          runbook_url: /runbooks/SealedSecretFailed
+          summary: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}:
+            this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
+        expr: |
+          gjallarhorn:alert:value{alertname="SealedSecretFailed"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ServerPartFailed
+        annotations:
+          action: 'Look at the server''s lights and cables. Its own log says what happened:
+            `sudo ipmi-sel --tail 20`.'
+          condition: ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0
+            or ipmi_fan_speed_state > 0
+          description: The server may have no spare for this part now, so the next fault
+            can stop it or lose data.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ServerPartFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{toLower $labels.type}}, sensor {{$labels.id}}
+            alert cleared'
+          runbook_url: /runbooks/ServerPartFailed
+          summary: '{{stripPort $labels.instance}}: {{toLower $labels.type}} has a fault,
+            says sensor {{$labels.id}} ({{$labels.name}}). Look for an amber light'
+        expr: |
+          gjallarhorn:alert:value{alertname="ServerPartFailed"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BmcUnreadable
+        annotations:
+          action: 'Read why: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
+            logs -l app.kubernetes.io/name=prometheus --tail 200-ipmi-exporter -n 20`.'
+          condition: max by (job, instance) (ipmi_up{collector="ipmi"}) == 0
+          description: ipmi_exporter runs, but has had no readings from the server's management
+            controller for 15 min.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BmcUnreadable",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: unreadable BMC alert cleared'
+          runbook_url: /runbooks/BmcUnreadable
+          summary: '{{stripPort $labels.instance}}: BMC cannot be read, a failed power supply
+            or fan would not ring'
+        expr: |
+          gjallarhorn:alert:value{alertname="BmcUnreadable"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: MinioFull
+        annotations:
+          action: 'See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups
+            with the tool that made them.'
+          condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
+            or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes)
+            < 5
+          description: Whatever is stored there cannot be written when it is full.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioFull",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.job}}: full MinIO alert cleared'
+          runbook_url: /runbooks/MinioFull
+          summary: '{{$labels.job}}: MinIO is {{range query (printf "vector(100 - %f)" $value)}}{{printf
+            "%.0f" .Value}}{{end}} % full, backups fail next. Delete old ones'
+        expr: gjallarhorn:alert:value{alertname="MinioFull"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: MinioDriveOffline
+        annotations:
+          action: 'See which drive it is: `mc admin info ALIAS`. Then check whether its
+            disk is mounted.'
+          condition: max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)
+            > 0
+          description: MinIO spreads data over its drives and survives the loss of some.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioDriveOffline",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.job}}: MinIO drive alert cleared'
+          runbook_url: /runbooks/MinioDriveOffline
+          subjects: |-
+            {{range
+            query (printf `max(min_over_time(minio_cluster_drive_offline_total{job=%q}[5m])or min_over_time(minio_cluster_health_drives_offline_count{job=%q}[5m]))>0` $labels.job $labels.job)}}{{$lost:=.Value}}1{{range $i, $count:=args 2.0 3.0 4.0 5.0 6.0 7.0 8.0 9.0}}{{if ge $lost $count}} {{$count}}{{end}}{{end}}{{end}}
+          summary: '{{$labels.job}}: MinIO has lost {{$value}} {{if eq $value 1.0}}drive{{else}}drives{{end}},
+            backups may become unreadable. Run mc admin info'
+        expr: |
+          gjallarhorn:alert:value{alertname="MinioDriveOffline"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostDiskFull
+        annotations:
+          action: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} The runbook says what is safe to delete.{{end}}
+          condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
+            2^30 and 100 * gjallarhorn:term:free_part < 10
+          description: Databases and logs cannot write to a full disk. MicroK8s stops pods
+            when less than 1 GiB is free.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFull",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: full disk alert cleared'
+          runbook_url: /runbooks/HostDiskFull
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}} is {{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, only {{printf "%.1f" $value}} GiB left. Delete files before programs fail
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: HostDiskFilling
+        annotations:
+          action: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
+          condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100
+            - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes
+            / host_filesystem_size_bytes < 5)
+          description: Programs fail when they write to a full disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
+          runbook_url: /runbooks/HostDiskFilling
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostInodesLow
+        annotations:
+          action: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+          condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
+          description: Nothing can create a file when the inodes are used up, although `df
+            -h` still shows free space.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
+          runbook_url: /runbooks/HostInodesLow
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
+        expr: |
+          gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostDiskMissing
+        annotations:
+          action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If it is away
+            on purpose, add `noauto` to its options in `/etc/fstab`, and mount it before
+            each use.
+          condition: host_filesystem_mounted == 0 or host_filesystem_broken
+          description: Programs miss its files. While it is not mounted, their new files
+            fill another disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskMissing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, missing disk alert
+            cleared'
+          runbook_url: /runbooks/HostDiskMissing
+          summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} {{if $value}}gives
+            I/O errors{{else}}is not mounted{{end}}. Check its disk and cable'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskMissing"}and gjallarhorn:alert:lasted>=120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostDiskReadOnly
+        annotations:
+          action: Copy what you need before you reboot. Then read `sudo dmesg -T | tail
+            -50`.
+          condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly)
+            == 1
+          description: Linux stops writing after an error. The disk or SD card may be failing.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskReadOnly",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, read-only alert
+            cleared'
+          runbook_url: /runbooks/HostDiskReadOnly
+          summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} has become read-only,
+            nothing is saved there. Copy its data, then read dmesg'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostDiskReadOnly"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DiskFailing
+        annotations:
+          action: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
+          condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning
+            > 0
+          description: Disks that report this often stop within days or weeks. In a ZFS
+            pool, the other disks still have the data.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
+            disk {{$labels.device}}, failing disk alert cleared'
+          runbook_url: /runbooks/DiskFailing
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
+        expr: |
+          gjallarhorn:alert:value{alertname="DiskFailing"}and gjallarhorn:alert:lasted>=240
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiUnderVoltageSinceBoot
+        annotations:
+          action: Check the cable first, then the power supply, then USB disks.
+          condition: rpi_reset_cause{cause="under_voltage"} == 1 or rpi_throttle_occurred_since_boot{condition="under_voltage"}
+            == 1
+          description: The board has recorded that its voltage was too low. The exporter
+            itself has seen no drop.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: voltage drop at boot alert cleared'
+          runbook_url: /runbooks/PiUnderVoltageSinceBoot
+          summary: '{{stripPort $labels.instance}}: {{if eq $value 2.0}}was reset by a voltage
+            drop or a pulled plug. Check cable and power supply{{else}}voltage dropped at
+            least once since boot, before the exporter started. Check the cable{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: PiThrottled
+        annotations:
+          action: 'Find the cause: `curl localhost:19134/explain/pi`. If the board is hot,
+            check fan, dust and airflow. If not, check the power supply.'
+          condition: rpi_throttle_active{condition!="under_voltage"} == 1
+          description: The firmware runs the CPU slower than Linux asks for. Everything
+            on this board is slow, and tools such as `top` still show full speed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiThrottled",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: CPU throttling alert cleared'
+          runbook_url: /runbooks/PiThrottled
+          summary: |-
+            {{$at:=(first (query (printf `max(max_over_time(timestamp(rpi_throttle_active{instance=%q,condition!="under_voltage"}==1 unless(rpi_throttle_active{condition="soft_temperature_limit"}unless on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80)))[10m:5s]))or vector(time())` $labels.instance))).Value}}{{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"}@ %f)` $labels.instance $at)}}{{stripPort $labels.instance}}: CPU{{with
+            query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"}and on(job,instance)rpi_throttle_active==1)[5m:5s]@ %f)or rpi_clock_measured_hertz{instance=%q,clock="arm"})/1e9` $labels.instance $at $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})/1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q}@ %f==1` $labels.instance $at)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])==1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q}@ %f>0` $labels.instance $at)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="PiThrottled"}and gjallarhorn:alert:lasted>=120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiTooHot
+        annotations:
+          action: 'Open the case or point a fan at the board. Then see what uses the CPU:
+            `top`.'
+          condition: rpi_temperature_celsius >= ignoring (limit) rpi_temperature_limit_celsius{limit="throttle_hard"}
+            - 1
+          description: The CPU is at its temperature limit and runs as slowly as it can.
+            At 110 °C the board switches itself off.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiTooHot",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: CPU temperature alert cleared'
+          runbook_url: /runbooks/PiTooHot
+          summary: |-
+            {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if
+            query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
+        expr: gjallarhorn:alert:value{alertname="PiTooHot"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiFanStalled
+        annotations:
+          action: Look at the fan. If it does not spin, check its plug and whether something
+            blocks it.
+          condition: rpi_fan_stalled == 1
+          description: The fan is switched on but does not turn, so the CPU may overheat.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: fan {{$labels.fan}}, not spinning alert
+            cleared'
+          runbook_url: /runbooks/PiFanStalled
+          summary: '{{stripPort $labels.instance}}: fan {{$labels.fan}} is not spinning.
+            Check its plug'
+        expr: |
+          gjallarhorn:alert:value{alertname="PiFanStalled",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiFanGone
+        annotations:
+          action: 'Push the plug in until it clicks, then reboot as the runbook says: the
+            fan is only detected at boot.'
+          condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+          description: This board had a fan within the last day and has now booted without
+            it.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: missing fan alert cleared'
+          runbook_url: /runbooks/PiFanGone
+          summary: '{{stripPort $labels.instance}}: fan was not detected at boot, nothing
+            cools this board. Check its plug, then reboot'
+        expr: |
+          gjallarhorn:alert:value{alertname="PiFanGone",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiRtcCellLow
+        annotations:
+          action: Replace the battery (ML-2020 if it gets charged). Never charge a battery
+            that is not rechargeable.
+          condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
+          description: The battery that keeps the clock running while the board is off is
+            almost empty.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: clock battery alert cleared'
+          runbook_url: /runbooks/PiRtcCellLow
+          summary: '{{stripPort $labels.instance}}: clock battery at {{printf "%.1f" $value}}
+            V, the time is lost without power. Replace it'
+        expr: |
+          gjallarhorn:alert:value{alertname="PiRtcCellLow",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: PrometheusNotStoring
+        annotations:
+          action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. Correct
+            the time.{{else}}`df -h`. Free some space, or read `sudo dmesg`.{{end}}'
+          description: Prometheus has no sample of the last five minutes. Nothing is monitored.
+          over: 'prometheus: missing data alert cleared'
+          runbook_url: /runbooks/PrometheusNotStoring
+          summary: 'prometheus: stores no data, so no other alert can fire. {{if $labels.cause}}Its
+            clock is behind its data, run timedatectl{{else}}Check whether its disk is full{{end}}'
+        expr: |
+          label_replace(absent(up)and on()last_over_time(up[100y]offset-100y1m),"cause","clock","","")or on()absent(up)
+        for: 300s
+        labels:
+          severity: critical
+      - alert: PrometheusNotStoring
+        annotations:
+          action: 'Check the disk: `df -h`. The reason is in the log: `kubectl -n $(kubectl
+            get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'') logs -l app.kubernetes.io/name=prometheus
+            --tail 100`.'
+          condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
+          description: Alerts still fire. When its disk is full, Prometheus stores nothing
+            more, and no alert can fire.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PrometheusNotStoring",severity="warning",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: Prometheus storage alert cleared'
+          runbook_url: /runbooks/PrometheusNotStoring
+          summary: '{{stripPort $labels.instance}}: Prometheus cannot compact its data,
+            it stops storing next. Check its disk with df -h'
+        expr: |
+          gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: AlertmanagerNotSending
+        annotations:
+          action: 'Read the reason: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
+            logs -l app.kubernetes.io/name=alertmanager --tail 50`. If it is the router,
+            compare both tokens: `kubectl -n gjallarhorn exec gjallarhorn-router-0 -- /gjallarhorn-router
+            check --allow-unauthenticated`.'
+          condition: increase(alertmanager_notifications_failed_total[10m]) > 0
+          description: Alertmanager has failed to deliver by {{$labels.integration}} for
+            15 min. It keeps trying.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AlertmanagerNotSending",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: Alertmanager {{$labels.integration}}, failed
+            messages alert cleared'
+          runbook_url: /runbooks/AlertmanagerNotSending
+          summary: '{{stripPort $labels.instance}}: Alertmanager cannot send by {{$labels.integration}},
+            alerts may not reach you. Read its log'
+        expr: |
+          gjallarhorn:alert:value{alertname="AlertmanagerNotSending"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartDiskFailing
+        annotations:
+          action: |-
+            Check that there is a good backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+          condition: smart_disk_failing == 1
+          description: |-
+            Disks that report this often stop within days or weeks.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its report: `sudo smartctl -iHA {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
+          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, failing disk alert cleared
+          runbook_url: /runbooks/SmartDiskFailing
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}{{with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
+        expr: gjallarhorn:alert:value{alertname="SmartDiskFailing"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartDiskGone
+        annotations:
+          action: 'Reconnect or replace it; a controller''s volume stays degraded until
+            it shows a rebuild. If you removed it on purpose, list {{$labels.serial}} under
+            `smart: ignore:` in the exporter''s configuration.'
+          condition: smart_disk_gone_timestamp_seconds
+          description: A RAID volume hides that a disk has died, until the next one does.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), check its rebuild,
+            missing disk alert cleared'
+          runbook_url: /runbooks/SmartDiskGone
+          summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it
+            may be dead. Check its RAID or LVM volume'
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartErrorsGrowing
+        annotations:
+          action: |-
+            {{if
+            query (printf `smart_disk_info{instance=%q,serial=%q,medium="nvme",device=~"sd.*"}` $labels.instance $labels.serial)}}Check the backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). If the count grows,{{else}}Check the backup, then test the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows,{{end}} {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+          condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
+            > 0
+          description: |-
+            The disk cannot read some sectors, or has counted new errors within three days{{range
+            $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
+          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared
+          runbook_url: /runbooks/SmartErrorsGrowing
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
+        expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartErrorsOld
+        annotations:
+          action: 'See its counts, and test it as the runbook says: `curl localhost:19134/explain/smart`.'
+          condition: smart_disk_errors{kind!~"cable|pending"} >= 50
+          description: A disk with so many errors fails more often than others. New errors
+            get a warning.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsOld",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old errors alert cleared
+          runbook_url: /runbooks/SmartErrorsOld
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartErrorsOld"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: SmartCableErrors
+        annotations:
+          action: Switch the host off, then reseat or replace the data cable of this disk,
+            or move the disk to another bay.
+          condition: smart_disk_errors_new{kind="cable"} >= 2
+          description: |-
+            Data was damaged between the disk and its controller. A new disk would not help.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, cable alert cleared
+          runbook_url: /runbooks/SmartCableErrors
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new CRC {{if eq $value 1.0}}error{{else}}errors{{end}}. Check its cable
+        expr: gjallarhorn:alert:value{alertname="SmartCableErrors"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartDiskWorn
+        annotations:
+          action: |-
+            Plan to replace the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
+          condition: 100 * smart_disk_wear_ratio >= 90
+          description: |-
+            This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          guid: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}'
+          new_device: '{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})`
+            $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, wear alert cleared
+          runbook_url: /runbooks/SmartDiskWorn
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is {{$value}} % worn. Plan a new disk
+        expr: gjallarhorn:alert:value{alertname="SmartDiskWorn"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartDiskHot
+        annotations:
+          action: Check that the fans turn and that air reaches the disk. An NVMe disk may
+            need a heat sink.
+          condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius
+            > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}
+          description: |-
+            For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, heat alert cleared
+          runbook_url: /runbooks/SmartDiskHot
+          summary: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartDiskHot"}and gjallarhorn:alert:lasted>=1500
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SmartReadingOld
+        annotations:
+          action: 'See the reason: `curl localhost:19134/explain/smart`. If the disk only
+            sleeps, list it under `smart: wake:` in the configuration.'
+          condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds
+            > 8 * 86400
+          description: |-
+            The health of this disk is unknown, and its other SMART alerts cannot fire.{{with
+            query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{stripPort $labels.instance}}: disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}){{with $labels.pool}} in pool {{.}}{{end}}, old SMART data alert cleared
+          runbook_url: /runbooks/SmartReadingOld
+          summary: |-
+            {{stripPort $labels.instance}}: no SMART data of disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range
+            query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run curl localhost:19134/explain/smart
+        expr: |
+          gjallarhorn:alert:value{alertname="SmartReadingOld"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-watching
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups:
+    -
+      interval: 1m
+      name: gjallarhorn-watching
+      rules:
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+        labels: {}
+        record: gjallarhorn:alert:open
+      - expr: |
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1d])and gjallarhorn:alert:open)
+        labels:
+          alert_state: open
+        record: gjallarhorn:current
+      - expr: |
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1d])and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
+      - expr: |
+          label_join(quorum_peer_up==0 and on(cluster,peer)max by(cluster,peer)(quorum_peer_up)==1 or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"}>=600,"alert_id","/","job","instance","cluster","peer")or gjallarhorn:current{alertname="PartialPartition",alert_group!~".*-optional"}and on(job,instance,cluster,peer)(quorum_peer_up)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: PartialPartition
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,node)(quorum_peer_table_differs)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RoleTableDiffers",alert_group!~".*-optional"}and on(cluster,node)(quorum_peer_table_differs)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: RoleTableDiffers
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: RemovedNodeRunning
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)max by(cluster)(quorum_failure_domains)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="DomainNotTolerated",alert_group!~".*-optional"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: DomainNotTolerated
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="CertMismatch",alert_group!~".*-optional"}and on(cluster)(quorum_certificate_info unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance)up unless on(instance)quorum_certificate_info))
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: CertMismatch
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(quorum_identity_ok==0,"alert_id","/","job","instance","check")or gjallarhorn:current{alertname="IdentityBroken",alert_group!~".*-optional"}and on(job,instance,check)(quorum_identity_ok)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: IdentityBroken
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])<90)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: DqliteCpuHigh
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"DomainNotTolerated"}and on(cluster)(max by(cluster)(quorum_failure_domains)==1)or gjallarhorn:current{alertname=~"RoleTableDiffers"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"PartialPartition"}and on(job,instance)quorum_peer_up
+        labels:
+          alert_group: gjallarhorn-datastore
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+        record: gjallarhorn:term:house_machines
+      - expr: |
+          max by(job,instance,device,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)or on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))unless max by(job,instance,device,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)or on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))==last_over_time(gjallarhorn:term:link_speeds[1h])
+        record: gjallarhorn:term:link_speeds
+      - expr: |
+          min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]offset 15s))and on(job,instance)((node_vmstat_oom_kill>0)!=last_over_time(node_vmstat_oom_kill[15m]offset 15s)or(host_oom_kills_total>0)!=last_over_time(host_oom_kills_total[15m]offset 15s)))[15m:15s])
+        record: gjallarhorn:term:memory_at_kills
+      - expr: |
+          label_join(max by(job,instance)(resets(host_boot_age_seconds[6h])and on(instance)rpi_reset_cause{cause="under_voltage"}==1 or resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostRebootLoop
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(host_boot_age_seconds<600 unless on(instance)rpi_reset_cause{cause="under_voltage"}==1,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostRebooted"}and on(job,instance)(host_boot_age_seconds)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostRebooted
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes))<5,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostMemoryLow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 and on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostOutOfMemory
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 unless on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostMemoryLimitReached
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(sum by(job,instance)(max by(job,instance,controller)(node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total))>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="EccUncorrected"}and on(job,instance)(node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: EccUncorrected
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d])or increase(host_memory_corrected_errors_total[1d]))))>10,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3645,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m or host_memory_corrected_errors_total and on(job,instance)host_memory_corrected_errors_total offset 15m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: EccCorrected
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5 or host_chip_temperature_celsius>=((host_chip_temperature_limit_celsius>40)<130 or 0*host_chip_temperature_celsius+102)-5)or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5-3 or host_chip_temperature_celsius>=((host_chip_temperature_limit_celsius>40)<130 or 0*host_chip_temperature_celsius+102)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"}>=600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*(node_hwmon_temp_celsius or host_chip_temperature_celsius))^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius or host_chip_temperature_celsius)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostTooHot
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds>=16 or host_clock_synchronised==0),"alert_id","/","job","instance")or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1 or node_timex_maxerror_seconds<16 or host_clock_synchronised)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostClockNotSynced
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,name)(node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}==1 or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}or 2*(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m])>0)^0)or on(job,instance,name)(max by(job,instance,name)(gjallarhorn:last{alertname="HostUnitFailed"}and on(job,instance,name)(node_systemd_unit_state{state="activating"}==1 or host_unit_state{state="activating"}or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m])>0)))and on(job,instance,name)gjallarhorn:held{alertname="HostUnitFailed"}>=600,"alert_id","/","job","instance","name")or gjallarhorn:current{alertname="HostUnitFailed"}and on(job,instance)(node_systemd_unit_state{state="failed"}or host_units_failed)unless on(job,instance,name)(node_systemd_unit_state{state="activating"}==1 or host_unit_state{state="activating"}or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h])>=3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m])>0)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostUnitFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time(gjallarhorn:term:link_speeds[169h])))or max by(job,instance,device)(max_over_time(gjallarhorn:term:link_speeds[169h])))/125000 or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<=max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"}<6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"}>=900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostLinkSlow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)(node_hwmon_temp_celsius or host_chip_temperature_celsius)unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius or host_chip_temperature_celsius)or gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          max by(target)(house_probe_success{layer="web"}or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
+        record: gjallarhorn:term:websites
+      - expr: |
+          max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))/86400-time()/86400
+        record: gjallarhorn:term:certificate_days
+      - expr: |
+          label_join((time()-house_filesystem_last_error_timestamp_seconds<86400)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: DiskErrors
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(house_ecc_reported==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="EccNotReported"}and on(job,instance)(house_ecc_reported)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: EccNotReported
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(ups)(house_ups_status{status="RB"}or network_ups_tools_ups_status{flag="RB"}or nut_ups_status{status="RB"})==1,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsBatteryOld"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsBatteryOld
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 unless max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")or gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: GatewayDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0 unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))unless on()(resets((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[10m:15s])>0 and min_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[3m:15s])==0 or resets((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[1h:1m])>=3 and avg_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"})>bool 0)[1h:1m])<0.5 and min_over_time((max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))[15m:1m])==0)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: InternetDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0 and max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1 or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()gjallarhorn:held{alertname="DnsDown"}>=180,"alert_id","/")or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: DnsDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)unless on(target)(resets((gjallarhorn:term:websites)[10m:15s])>0 and min_over_time((gjallarhorn:term:websites)[3m:15s])==0 or resets((gjallarhorn:term:websites)[1h:1m])>=3 and avg_over_time((gjallarhorn:term:websites>bool 0)[1h:1m])<0.5 and min_over_time((gjallarhorn:term:websites)[15m:1m])==0)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: WebsiteDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(target)(house_probe_success{layer="tcp"})==0,"alert_id","/","target")or gjallarhorn:current{alertname="PortDown"}and on(target)(max by(target)(house_probe_success{layer="tcp"}))unless on(target)(resets((max by(target)(house_probe_success{layer="tcp"}))[10m:15s])>0 and min_over_time((max by(target)(house_probe_success{layer="tcp"}))[3m:15s])==0 or resets((max by(target)(house_probe_success{layer="tcp"}))[1h:1m])>=3 and avg_over_time((max by(target)(house_probe_success{layer="tcp"})>bool 0)[1h:1m])<0.5 and min_over_time((max by(target)(house_probe_success{layer="tcp"}))[15m:1m])==0)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: PortDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn:term:certificate_days<7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])>0 and house_certificate_expiry_timestamp_seconds>time()),"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: WebsiteCertExpiring
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success or gjallarhorn_build_info and on()present_over_time(house_probe_success[1h]))unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)(gjallarhorn:term:websites or house_website_login_only)or gjallarhorn:current{alertname=~"UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!~"web|tcp"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"PortDown"}and on()gjallarhorn_build_info unless on(target)max by(target)(house_probe_success{layer="tcp"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")or gjallarhorn:current{alertname=~"WebsiteDown"}and on(target)house_website_login_only
+        labels:
+          alert_group: gjallarhorn-house
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: NodeNotReady
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: KubeNodeDrained
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: UpgradeUnfinished
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: VersionSkewUnsupported
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: NodeListMismatch
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: NodeRoleLabelWrong
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname!~"ApiServerDown|KubernetesDown"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable unless on(node)kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(node_conformity_ok{check="swap_off"}==0 or on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)node_conformity_ok{check=~"swap_off|swap_stays_off"}==0)and on(job,instance)gjallarhorn:held{alertname="NodeSwapOn"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"}or node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1))
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeSwapOn
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check)node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeHostnameMismatch
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeMemoryCgroupOff
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(node_conformity_ok{check="swap_stays_off"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"})
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeSwapWillReturn
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(machine_id_hash)(group by(instance,machine_id_hash)(node_conformity_info{machine_id_hash!=""}))>1,"alert_id","/","machine_id_hash")or gjallarhorn:current{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and on()node_conformity_info{machine_id_hash!=""}unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up unless on(instance)node_conformity_info{machine_id_hash!=""})
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeMachineIdDuplicate
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"NodeMachineIdDuplicate"}and on()up unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up)or gjallarhorn:current{alertname=~"NodeSwapOn|NodeHostnameMismatch|NodeMemoryCgroupOff|NodeSwapWillReturn"}and on(job,instance)node_conformity_info unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
+        labels:
+          alert_group: gjallarhorn-node
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
+        record: gjallarhorn:term:index_now
+      - expr: |
+          label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<75,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: QuorumNoTolerance
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2 or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: HaNotEnabled
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<75,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: HaStatusLies
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_voters_online)<on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<75,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: VoterDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: GhostMember
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: CertExpiring
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<75,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: VoterLagging
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info
+        labels:
+          alert_group: gjallarhorn-quorum
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: topk by(job,instance)(1,count_over_time(host_name_info[1d]))
+        record: gjallarhorn:term:usual_name
+      - expr: |
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})unless on(job,instance)(resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s])>0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s])==0 or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m])>=3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"}>bool 0)[1h:1m])<0.5 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m])==0)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: ExporterDown
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)(label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")unless on(instance)resets(up{job=~".*gjallarhorn-exporter.*"}[1h])>=3)or absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))unless on(job,instance)(resets((up{job=~".*gjallarhorn-exporter.*"})[10m:15s])>0 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[3m:15s])==0 or resets((up{job=~".*gjallarhorn-exporter.*"})[1h:1m])>=3 and avg_over_time((up{job=~".*gjallarhorn-exporter.*"}>bool 0)[1h:1m])<0.5 and min_over_time((up{job=~".*gjallarhorn-exporter.*"})[15m:1m])==0)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: ExporterDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: RoleMissing
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])>sum_over_time(gjallarhorn_role_active[30m])unless(max_over_time(gjallarhorn_role_active{role="backup"}[30m])unless on(job,instance)max_over_time(backup_target_info[30m])))or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"}<86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"}>=240,"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: RoleMissing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)gjallarhorn:term:usual_name unless on(job,instance,nodename)label_replace(group by(job,instance)(host_name_info),"nodename","$1","instance","([^.:]+).*")unless on(job,instance)(host_name_info and on(job,instance)(node_conformity_info and on(job,instance,machine_id_hash)count by(job,instance,machine_id_hash)(group by(job,instance,machine_id_hash,hostname)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])))>1)unless on(nodename)gjallarhorn:term:usual_name),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: HostnameChanged
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_state{state="lost"})==1,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceLost"}and on(job,instance,role,source)(gjallarhorn_source_state)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceLost
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn_series_dropped>0,"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SeriesLeftOut
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn_config_refused==1,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterConfigRefused"}and on(job,instance)(gjallarhorn_config_refused)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: ExporterConfigRefused
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"ExporterDown"}and on()up or gjallarhorn:current{alertname=~"SeriesLeftOut|ExporterConfigRefused"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info
+        labels:
+          alert_group: gjallarhorn-watching
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(up{job=~".*gjallarhorn-router.*"}==0 or on(job,instance)(1-gjallarhorn_router_delivery_up==1 unless on(job,instance)(gjallarhorn_router_partner_up==1 and on()gjallarhorn_router_delivery_up==1)unless on()ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"})or on(job,instance)(1-gjallarhorn_router_delivery_up==1)and on(job,instance)gjallarhorn:held{alertname="RouterDown",severity="critical"}>=300,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-router.*"})
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterDown
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(absent(up{job=~".*gjallarhorn-router.*"}),"alert_id","/")or gjallarhorn:current{alertname="RouterDown",severity="warning"}and on()(up{job=~".*gjallarhorn-router.*"})
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)>120,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterOldestUndelivered
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(job,instance,target)(gjallarhorn_router_target_up)==0,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="RouterTargetDown"}and on(job,instance,target)(gjallarhorn_router_target_up)
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterTargetDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn_router_heartbeat_up==0 unless on()ALERTS{alertname=~"GatewayDown|InternetDown|DnsDown",alertstate="firing"}or on(job,instance)(gjallarhorn_router_heartbeat_up==0)and on(job,instance)gjallarhorn:held{alertname="RouterHeartbeatFailing"}>=3600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterHeartbeatFailing"}and on(job,instance)(gjallarhorn_router_heartbeat_up)
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterHeartbeatFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(job,instance)(gjallarhorn_router_journal_up)==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterJournalDown"}and on(job,instance)(gjallarhorn_router_journal_up)
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterJournalDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total>min_over_time(gjallarhorn_router_dead_letters_total[1h]))or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])>0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterDeadLetters
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"RouterHeartbeatFailing"}and on(job,instance)(gjallarhorn_router_journal_up unless on(job,instance)gjallarhorn_router_heartbeat_up)or gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and on(job,instance)gjallarhorn_router_journal_up unless on(job,instance,target)gjallarhorn_router_target_up
+        labels:
+          alert_group: gjallarhorn-router
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+        labels: {}
+        record: gjallarhorn:fault
+      - expr: |
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+        labels: {}
+        record: gjallarhorn:alert:observed
+      - expr: |
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])^0*time()-86400
+        labels: {}
+        record: gjallarhorn:labels
+      - expr: |
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))
+        labels: {}
+        record: gjallarhorn:alert:lasted
+      - expr: |
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+        labels: {}
+        record: gjallarhorn:alert:value
+      - expr: |
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"},"alert_state","no_data","","")
+        labels: {}
+        record: gjallarhorn:alert:state
+      - expr: |
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}
+        labels: {}
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-datastore
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-hosts
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-microk8s
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-node
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-watching
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-router
+        record: gjallarhorn:alert:evaluated
+      - expr: |
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+        labels: {}
+        record: gjallarhorn:evidence
+      - alert: PartialPartition
+        annotations:
+          action: 'On {{stripPort $labels.instance}}: `nc -vz {{$labels.node}} {{if query
+            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}2379{{else}}19001{{end}}`
+            and `ip route get {{$labels.node}}`.'
+          condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up)
+            == 1
+          description: The connection between two members is blocked. The cluster may stop
+            when the leader changes.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{stripPort $labels.instance}} to {{$labels.node}},
+            connection alert cleared'
+          runbook_url: /runbooks/PartialPartition
+          summary: '{{$labels.cluster}}: {{stripPort $labels.instance}} cannot reach {{$labels.node}},
+            other nodes can. Check firewall and route'
+        expr: |
+          gjallarhorn:alert:value{alertname="PartialPartition",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RoleTableDiffers
+        annotations:
+          action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}read etcd''s log{{else}}`sudo journalctl -u snap.microk8s.daemon-k8s-dqlite
+            -n 100`{{end}}.'
+          condition: max by (cluster, node) (quorum_peer_table_differs) == 1
+          description: A voter or standby should have the leader's member list within seconds.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, member list alert cleared'
+          runbook_url: /runbooks/RoleTableDiffers
+          summary: '{{$labels.cluster}}: {{$labels.node}} has a different member list than
+            the leader, it may be behind. Check its log'
+        expr: |
+          gjallarhorn:alert:value{alertname="RoleTableDiffers",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RemovedNodeRunning
+        annotations:
+          action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}stop etcd{{else}}let it leave the cluster as the runbook says{{end}}.'
+          condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node)
+            max by (cluster, node) (quorum_peer_up) == 1
+          description: The node is running, but the leader does not list it as a member.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, removed node alert cleared'
+          runbook_url: /runbooks/RemovedNodeRunning
+          summary: '{{$labels.cluster}}: {{$labels.node}} was removed but is still running,
+            its pods are not managed. Let it leave'
+        expr: |
+          gjallarhorn:alert:value{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DomainNotTolerated
+        annotations:
+          action: 'See which node is in which domain: `curl localhost:19137/explain/quorum`.
+            Three domains with one voter each survive the loss of one.'
+          condition: max by (cluster) (quorum_domain_loss_tolerable) == 0 and on (cluster)
+            max by (cluster) (quorum_failure_domains) > 1
+          description: Even with all nodes up, the cluster loses its quorum when the domain
+            with the most voters fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: failure domain alert cleared'
+          runbook_url: /runbooks/DomainNotTolerated
+          summary: '{{$labels.cluster}}: losing one failure domain stops the cluster, it
+            has too many voters. Spread them'
+        expr: |
+          gjallarhorn:alert:value{alertname="DomainNotTolerated",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: CertMismatch
+        annotations:
+          action: 'Compare them: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}`sha256sum` of etcd''s authority{{else}}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{end}}
+            on each node.'
+          condition: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info
+            unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+            unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))
+            > 1
+          description: All nodes of a cluster need the same {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}authority{{else}}certificate and key{{end}}.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: different certificates alert cleared'
+          runbook_url: /runbooks/CertMismatch
+          summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates
+            and reject each other. Copy one to all'
+        expr: |
+          gjallarhorn:alert:value{alertname="CertMismatch",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: IdentityBroken
+        annotations:
+          action: Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend`
+            with `ip addr`. Give the node its old address back.
+          condition: quorum_identity_ok == 0
+          description: The cluster files on this node do not match its address or its membership.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: node identity alert cleared'
+          runbook_url: /runbooks/IdentityBroken
+          summary: |-
+            {{stripPort $labels.instance}}: {{if
+            eq $labels.check "address_local"}}its cluster address is not on this host, it may not start again. Restore the address{{else if eq $labels.check "address_resolvable"}}its cluster name has no IP address, other nodes cannot reach it. Check DNS{{else if eq $labels.check "in_table"}}not in the leader's member list. Run curl localhost:19137/explain/quorum{{else}}member list is out of date. Run curl localhost:19137/explain/quorum{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="IdentityBroken",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DqliteCpuHigh
+        annotations:
+          action: 'On {{stripPort $labels.instance}}: `iostat -x 5 3` and `free -m`. Then
+            check the cluster: `curl localhost:19137/explain/quorum`.'
+          condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))
+            >= 90
+          description: The datastore is permanently busy. Its voters answer late, which
+            leads to leader elections.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: dqlite CPU alert cleared'
+          runbook_url: /runbooks/DqliteCpuHigh
+          summary: '{{stripPort $labels.instance}}: dqlite uses {{$value}} % of a CPU core,
+            the Kubernetes API is slow. Check disk and swap'
+        expr: |
+          gjallarhorn:alert:value{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostRebootLoop
+        annotations:
+          action: 'Check the power supply and the cable first. Then read how the last run
+            ended: `sudo journalctl -b -1 -n 50`.'
+          condition: resets(host_boot_age_seconds[1h]) >= 3
+          description: A weak power supply, a failing disk, a watchdog or a kernel panic
+            restarts this host. Each time it can damage its disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: repeated reboots alert cleared'
+          runbook_url: /runbooks/HostRebootLoop
+          summary: |-
+            {{stripPort $labels.instance}}: rebooted {{$value}} times {{if
+            query (printf `rpi_reset_cause{instance=%q,cause="under_voltage"}==1` $labels.instance)}}in six hours, last by a voltage drop. Check its power supply{{else}}within an hour. Check its power supply and its disk{{end}}
+        expr: gjallarhorn:alert:value{alertname="HostRebootLoop"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostRebooted
+        annotations:
+          action: 'Read how the last run ended: `sudo journalctl -b -1 -n 50`.'
+          condition: host_boot_age_seconds < 600 unless on (instance) rpi_reset_cause{cause="under_voltage"}
+            == 1
+          description: An update, a crash or a power cut has restarted this host.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebooted",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: reboot alert cleared'
+          runbook_url: /runbooks/HostRebooted
+          summary: '{{stripPort $labels.instance}}: has rebooted. If nobody did that, read
+            its log'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostRebooted"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: HostMemoryLow
+        annotations:
+          action: 'See what uses it: `top -o %MEM`. Restart it, or give it a limit.'
+          condition: 100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes
+            / node_memory_MemTotal_bytes) < 5
+          description: When memory runs out, the kernel kills the largest program, whatever
+            that is.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: low memory alert cleared'
+          runbook_url: /runbooks/HostMemoryLow
+          summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory
+            left, the kernel kills programs next. Run top -o %MEM'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostMemoryLow"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostOutOfMemory
+        annotations:
+          action: 'See which program it was: `sudo journalctl -k -g ''killed process''`.
+            Then check whether it runs again.'
+          condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
+            increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills
+            < 10
+          description: The host had less than 10% of its memory left when the kernel killed
+            a program.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: out of memory alert cleared'
+          runbook_url: /runbooks/HostOutOfMemory
+          summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}}
+            {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed
+            process'''
+        expr: |
+          gjallarhorn:alert:value{alertname="HostOutOfMemory"}and gjallarhorn:alert:lasted>=120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostMemoryLimitReached
+        annotations:
+          action: 'See which program it was: `sudo journalctl -k -g ''killed process''`.
+            If the line says `Memory cgroup`, raise the limit of its container or service.'
+          condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
+            increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills
+            < 10
+          description: The host had enough memory when it was measured. A container or service
+            reached its own limit, or a program took all memory between two measurements.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLimitReached",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory limit alert cleared'
+          runbook_url: /runbooks/HostMemoryLimitReached
+          summary: '{{stripPort $labels.instance}}: the kernel killed {{$value}} {{if eq
+            $value 1.0}}program{{else}}programs{{end}}, probably at the memory limit of
+            a container'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostMemoryLimitReached"}and gjallarhorn:alert:lasted>=120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: EccUncorrected
+        annotations:
+          action: 'Note the memory module: `sudo journalctl _TRANSPORT=kernel -g EDAC`.
+            Then shut the host down, as the runbook says.'
+          condition: sum by (job, instance) (max by (job, instance, controller) (node_edac_uncorrectable_errors_total
+            or host_memory_uncorrected_errors_total)) > 0
+          description: ECC memory found an error that it could not correct. What was read
+            from there is wrong, and may already be on a disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory error alert cleared'
+          runbook_url: /runbooks/EccUncorrected
+          summary: '{{stripPort $labels.instance}}: memory returned wrong data, files may
+            get damaged. Shut down and replace the module'
+        expr: gjallarhorn:alert:value{alertname="EccUncorrected"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: EccCorrected
+        annotations:
+          action: 'See which module it is: `sudo journalctl -k -g EDAC`. At the next occasion,
+            take it out and put it back. If the errors return, replace it.'
+          condition: increase(host_memory_corrected_errors_total[1d]) > 10
+          description: ECC memory corrected these errors, so no data is wrong yet.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: corrected memory errors alert cleared'
+          runbook_url: /runbooks/EccCorrected
+          summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within
+            a day, a module starts to fail. Reseat it'
+        expr: gjallarhorn:alert:value{alertname="EccCorrected"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostTooHot
+        annotations:
+          action: 'Check that all fans turn and that dust does not block the air. Then see
+            what keeps the host busy: `top`.'
+          condition: host_chip_temperature_celsius >= host_chip_temperature_limit_celsius
+            - 5
+          description: At its limit the device slows down or switches itself off.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} temperature alert cleared
+          runbook_url: /runbooks/HostTooHot
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
+        expr: gjallarhorn:alert:value{alertname="HostTooHot"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostClockNotSynced
+        annotations:
+          action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl
+            set-ntp true`.'
+          condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds
+            >= 16 or host_clock_synchronised == 0)
+          description: No time server has set this clock for hours. A clock that is minutes
+            off breaks TLS, logins with codes, and the cluster.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: clock alert cleared'
+          runbook_url: /runbooks/HostClockNotSynced
+          summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and
+            certificates fail when it is wrong. Run timedatectl'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostClockNotSynced"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostUnitFailed
+        annotations:
+          action: 'Read why: `sudo journalctl -u ''{{$labels.name}}'' -n 50`. Then start
+            it: `sudo systemctl start ''{{$labels.name}}''`.'
+          condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h])
+            >= 3
+          description: '{{if eq $value 2.0}}It ends soon after each start, and systemd starts
+            it again.{{else}}It does not run until you or its timer start it again.{{end}}'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
+          runbook_url: /runbooks/HostUnitFailed
+          summary: '{{stripPort $labels.instance}}: {{$labels.name}} {{if eq $value 2.0}}keeps
+            restarting{{else}}failed and does not run{{end}}. See systemctl status {{$labels.name}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostUnitFailed"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostLinkSlow
+        annotations:
+          action: Replace the cable, or try another port of the switch.
+          condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
+          description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s.
+            Backups and volumes on the network get ten times slower.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
+            {{$labels.device}}, slow network alert cleared'
+          runbook_url: /runbooks/HostLinkSlow
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
+        expr: |
+          gjallarhorn:alert:value{alertname="HostLinkSlow"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DiskErrors
+        annotations:
+          action: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Copy what you need from it ({{$labels.device}}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+          condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
+          description: The file system found damaged data within the last day. Many systems
+            then stop all writing, although the disk still looks writable.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}}, errors alert cleared
+          runbook_url: /runbooks/DiskErrors
+          subjects: '{{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}`
+            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          summary: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
+        expr: gjallarhorn:alert:value{alertname="DiskErrors"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: EccNotReported
+        annotations:
+          action: 'Load the driver for the memory controller: `sudo modprobe amd64_edac`
+            on AMD; the runbook has those for Intel. A board may have to show it first,
+            in its firmware settings.'
+          condition: house_ecc_reported == 0
+          description: The memory has ECC, which corrects errors. Without the driver the
+            kernel reports no error, corrected or not.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory driver alert cleared'
+          runbook_url: /runbooks/EccNotReported
+          summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory
+            module, its driver is missing. Load the EDAC driver'
+        expr: |
+          gjallarhorn:alert:value{alertname="EccNotReported"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: UpsBatteryOld
+        annotations:
+          action: Order the battery for this model; most can be replaced while the UPS runs.
+            Then test the new one, as the runbook says.
+          condition: house_ups_status{status="RB"} == 1
+          description: The UPS has tested its battery and asks for a new one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.ups "UPS"}}: worn battery alert cleared'
+          runbook_url: /runbooks/UpsBatteryOld
+          summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops
+            everything. Order a new one'
+        expr: |
+          gjallarhorn:alert:value{alertname="UpsBatteryOld"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: GatewayDown
+        annotations:
+          action: Look at the gateway's lights, then unplug it for ten seconds. If it runs,
+            check the cable between it and the switch.
+          condition: max(house_probe_success{layer="gateway"}) == 0
+          description: Neither the gateway nor anything outside of the house answers.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GatewayDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: 'home: gateway alert cleared'
+          runbook_url: /runbooks/GatewayDown
+          summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
+        expr: |
+          gjallarhorn:alert:value{alertname="GatewayDown"}and gjallarhorn:alert:lasted>=180
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: InternetDown
+        annotations:
+          action: Look at the lights of the modem and restart it. If that does not help,
+            ask the provider about an outage.
+          condition: max(house_probe_success{layer="internet"}) == 0
+          description: Backups to other places, certificates and updates have to wait, and
+            so do these messages.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="InternetDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: 'home: internet alert cleared'
+          runbook_url: /runbooks/InternetDown
+          summary: 'home: no internet, nothing outside of the house answers. Check the modem,
+            then call the provider'
+        expr: |
+          gjallarhorn:alert:value{alertname="InternetDown"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: DnsDown
+        annotations:
+          action: 'Restart the DNS server of the house. Until it works, a device can use
+            another one: 9.9.9.9.'
+          condition: max(house_probe_success{layer="dns"}) == 0
+          description: 'For most programs this is the same as no internet: websites do not
+            open, and images are not pulled.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DnsDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: 'home: DNS alert cleared'
+          runbook_url: /runbooks/DnsDown
+          summary: 'home: names are not resolved, the internet itself works. Restart the
+            DNS server (gateway, Pi-hole)'
+        expr: gjallarhorn:alert:value{alertname="DnsDown"}and gjallarhorn:alert:lasted>=180
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: WebsiteDown
+        annotations:
+          action: 'See how it fails, on the host that watches it: `curl localhost:19134/explain/house`.
+            An error 502 or 503 comes from the ingress: its pod does not run.'
+          condition: house_probe_success{layer="web"} == 0
+          description: It does not answer, or answers with an error.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: website alert cleared'
+          runbook_url: /runbooks/WebsiteDown
+          summary: '{{$labels.target}}: website {{with query (printf `max(house_website_status{target=%q})>=400`
+            $labels.target)}}answers with the error {{(first .).Value}}{{else}}does not
+            work{{end}}. Check its pod and the ingress'
+        expr: |
+          gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PortDown
+        annotations:
+          action: 'See how it fails, on the host that watches it: `curl localhost:19134/explain/house`.'
+          condition: max by (target) (house_probe_success{layer="tcp"}) == 0
+          description: The device is off or cut off, or its service has stopped.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PortDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: '{{stripPort $labels.target}}'
+          over: '{{$labels.target}}: port alert cleared'
+          runbook_url: /runbooks/PortDown
+          summary: '{{$labels.target}}: port takes no connections. Check the device and
+            its service'
+        expr: gjallarhorn:alert:value{alertname="PortDown"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: WebsiteCertExpiring
+        annotations:
+          action: 'See why it was not renewed. With cert-manager: `kubectl describe certificate
+            -A`. Without it: `sudo certbot renew`.'
+          condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+          description: Certificates are renewed weeks before their end. This one was not.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: certificate alert cleared'
+          runbook_url: /runbooks/WebsiteCertExpiring
+          summary: |-
+            {{$labels.target}}: certificate{{if
+            le $value 0.0}} has expired, browsers refuse the website{{else if lt $value 2.0}} ends in less than 2 days, then browsers refuse it{{else}} ends in {{printf "%.0f" $value}} days, then browsers refuse it{{end}}. Renew it
+        expr: |
+          gjallarhorn:alert:value{alertname="WebsiteCertExpiring"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeNotReady
+        annotations:
+          action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On
+            {{$labels.node}}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
+            -n 50`.'
+          condition: quorum_kubernetes_node_ready == 0
+          description: Kubernetes starts its pods on other nodes, except those with a volume
+            on this one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, Node not ready alert cleared'
+          runbook_url: /runbooks/NodeNotReady
+          summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
+            not run. Check kubelite and containerd there'
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted>=720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: KubeNodeDrained
+        annotations:
+          action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
+          condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
+          description: These pods cannot start on another node.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.instance}}: drained node alert cleared'
+          runbook_url: /runbooks/KubeNodeDrained
+          summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
+            Run kubectl uncordon {{$labels.instance}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted>=720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: UpgradeUnfinished
+        annotations:
+          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
+            Before each node: `curl --fail-with-body --retry 180 --retry-delay 5 --retry-all-errors
+            -G localhost:19137/v1/safe-to-stop -d node=NODE`.'
+          condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
+          description: The nodes have had different minor versions of Kubernetes for a day.
+            What a manifest may contain depends on the node that is asked.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
+          runbook_url: /runbooks/UpgradeUnfinished
+          subjects: |-
+            {{range
+            $at, $one:=query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}
+          summary: |-
+            {{$labels.cluster}}: upgrade is unfinished{{with
+            query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
+        expr: |
+          gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted>=86400
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: VersionSkewUnsupported
+        annotations:
+          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
+            Upgrade by one minor version at a time.'
+          condition: min by (cluster) (quorum_kubernetes_version_supported) == 0
+          description: API servers may differ by one minor version. A worker may be up to
+            three older than they are, and never newer.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: version skew alert cleared'
+          runbook_url: /runbooks/VersionSkewUnsupported
+          subjects: '{{range $at, $one:=query (printf `group by(node)(quorum_kubernetes_version_supported{cluster=%q}==0)`
+            $labels.cluster)|sortByLabel "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}'
+          summary: |-
+            {{$labels.cluster}}: Kubernetes does not support {{with
+            query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node"}}1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
+        expr: |
+          gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeListMismatch
+        annotations:
+          action: |-
+            {{if
+            query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node)}}Check that no volume is bound to it, save its labels, and delete the Node. The runbook has the steps.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
+          condition: quorum_kubernetes_node_mismatch == 1
+          description: '`kubectl get nodes` and the members of the datastore differ, so
+            the cluster has fewer nodes than one of them shows.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeListMismatch",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: '{{$labels.node}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
+          runbook_url: /runbooks/NodeListMismatch
+          summary: |-
+            {{$why:=""}}{{range
+            query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end}}{{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeRoleLabelWrong
+        annotations:
+          action: |-
+            {{with
+            query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label"}}Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
+          condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
+          description: A label does not change what a node does. Whoever trusts it misjudges
+            HA, or restarts a voter as if it were a worker.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeRoleLabelWrong",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: '{{$labels.node}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, role label alert cleared'
+          runbook_url: /runbooks/NodeRoleLabelWrong
+          summary: |-
+            {{$labels.cluster}}: {{$labels.node}} {{if
+            query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node)}}is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted>=1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeSwapOn
+        annotations:
+          action: 'See what turns it on at each boot: `curl localhost:19134/explain/node`.
+            The runbook has the commands that turn it off for good.'
+          condition: node_conformity_ok{check="swap_off"} == 0
+          description: 'Kubernetes does not account for swapped memory: instead of one pod
+            being killed, the whole node gets slow. MicroK8s does not refuse to run with
+            swap.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: swap alert cleared'
+          runbook_url: /runbooks/NodeSwapOn
+          subjects: '{{range $at, $one:=query (printf `node_conformity_swap_size_bytes{instance=%q}`
+            $labels.instance)|sortByLabel "device"}}{{if $at}} {{end}}{{.Labels.device}}{{end}}'
+          summary: |-
+            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device"}}{{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: {{if
+            $value}}swap is off only until the next boot. Remove what turns it on{{else}}swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}}){{end}}
+        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeHostnameMismatch
+        annotations:
+          action: 'See the names: `curl localhost:19134/explain/node`. Give the host the
+            name of its node, not a new one. The runbook has the steps.'
+          condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
+            == 0
+          description: Kubernetes knows a node by its name. With two names it registers
+            twice, or loses its volumes and certificates.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: hostname alert cleared'
+          runbook_url: /runbooks/NodeHostnameMismatch
+          summary: |-
+            {{stripPort $labels.instance}}:{{with
+            query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end}}{{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeHostnameMismatch"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeMemoryCgroupOff
+        annotations:
+          action: Add `cgroup_enable=memory cgroup_memory=1` to the kernel's command line,
+            as the runbook says. Then reboot one node at a time, when `curl --fail-with-body
+            -G localhost:19137/v1/safe-to-stop -d node=NODE` says yes.
+          condition: node_conformity_ok{check="cgroup_memory"} == 0
+          description: Without it the kubelet may not start, and one pod can use all the
+            memory of the node.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMemoryCgroupOff",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory cgroup alert cleared'
+          runbook_url: /runbooks/NodeMemoryCgroupOff
+          summary: '{{stripPort $labels.instance}}: memory cgroup is off, Kubernetes cannot
+            limit memory. Add cgroup_enable=memory'
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeSwapWillReturn
+        annotations:
+          action: 'See what turns it on: `curl localhost:19134/explain/node`. Then disable
+            that, as the runbook says.'
+          condition: node_conformity_ok{check="swap_stays_off"} == 0
+          description: Swap is off now, but something on this host turns it on at boot.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: swap after reboot alert cleared'
+          runbook_url: /runbooks/NodeSwapWillReturn
+          summary: |-
+            {{$by:=query (printf `node_conformity_swap_at_boot{instance=%q}==1` $labels.instance)|sortByLabel "by"}}{{stripPort $labels.instance}}: swap will be on again after a reboot{{with
+            $by}} (turned on by {{reReplaceAll "_" "-" (first .).Labels.by}}){{end}}. Disable it first
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
+      - alert: NodeMachineIdDuplicate
+        annotations:
+          action: Give all but one a new machine-id, one host at a time. The runbook has
+            the steps.
+          condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""}))
+            > 1
+          description: An SD card was copied together with its machine-id. DHCP, journald
+            and some cluster software take such hosts for one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: 'machine-id: {{$labels.machine_id_hash}}, duplicate alert cleared'
+          runbook_url: /runbooks/NodeMachineIdDuplicate
+          subjects: '{{range $at, $one:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})`
+            $labels.machine_id_hash)|sortByLabel "instance"}}{{if $at}} {{end}}{{stripPort
+            .Labels.instance}}{{end}}'
+          summary: |-
+            {{$twins:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance"}}{{range
+            $i, $twin:=$twins}}{{if $i}}+{{end}}{{stripPort $twin.Labels.instance}}{{end}}: {{$value}} hosts have the same machine-id. Give each its own
+        expr: |
+          gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: QuorumNoTolerance
+        annotations:
+          action: |-
+            {{with
+            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}: start its etcd, or read its log{{else}}. Run there: `microk8s start`{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
+          condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
+            max by (cluster) (quorum_voters) >= 3
+          description: 'Just enough voters are left for a quorum.{{if not (query (printf
+            `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} `microk8s
+            status` still says "high-availability: yes".{{end}}'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
+          over: '{{$labels.cluster}}: lost HA alert cleared'
+          runbook_url: /runbooks/QuorumNoTolerance
+          subjects: |-
+            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
+            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
+          summary: |-
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if
+            $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="QuorumNoTolerance"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: HaNotEnabled
+        annotations:
+          action: |-
+            Find the reason: `curl localhost:19137/explain/quorum`. {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{end}}
+          condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
+          description: The cluster's datastore has fewer than three voters, so the cluster
+            stops when one of them fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaNotEnabled",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: HA off alert cleared'
+          runbook_url: /runbooks/HaNotEnabled
+          summary: |-
+            {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason"}}{{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if
+            and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="HaNotEnabled"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HaStatusLies
+        annotations:
+          action: Trust `curl localhost:19137/explain/quorum`, not `microk8s status`. Start
+            the node that is down.
+          condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by
+            (cluster) (quorum_ha) == 0
+          description: '`microk8s status` says "high-availability: yes" as long as three
+            members have the voter role, even if they are down.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
+          over: '{{$labels.cluster}}: wrong HA status alert cleared'
+          runbook_url: /runbooks/HaStatusLies
+          summary: |-
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: status says HA, but{{with
+            $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{humanizeTimestamp .Value | reReplaceAll `^.* (\d+:\d+):.*` "$1"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="HaStatusLies"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: VoterDown
+        annotations:
+          action: 'Switch that node on. If it is on, {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
+            $labels.cluster)}}start etcd there{{else}}run there: `microk8s start`{{end}}.
+            Do not restart any other node until it is back.'
+          condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster)
+            (quorum_voters)
+          description: A voter of the cluster's datastore is not responding.{{if not (query
+            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}
+            If there is a standby, it takes over within half a minute.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{range
+            $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}
+          over: '{{$labels.cluster}}: voter down alert cleared'
+          runbook_url: /runbooks/VoterDown
+          subjects: |-
+            {{$long:=query (printf `max by(node)(max_over_time(quorum_peer_up{cluster=%q}[9m]))==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)}}{{$named:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 unless on()ALERTS{alertname=~"QuorumNoTolerance|VoterDown",alertstate="firing",cluster=%q}offset 2m` $labels.cluster $labels.cluster $labels.cluster)}}{{range
+            $i, $voter:=or $long $named|sortByLabel "node"}}{{if $i}} {{end}}{{.Labels.node}}{{end}}
+          summary: |-
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: voter{{with
+            $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
+        expr: gjallarhorn:alert:value{alertname="VoterDown"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: GhostMember
+        annotations:
+          action: |-
+            On {{$labels.node}}: {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address}}.{{end}}{{end}}
+          address: |-
+            {{if
+            not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{end}}{{end}}
+          condition: max by (node) (quorum_peer_up) == 0
+          description: A member without a vote is not responding. It cannot take the place
+            of a voter that fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: member {{$labels.node}}, not responding alert cleared'
+          runbook_url: /runbooks/GhostMember
+          summary: |-
+            {{$labels.cluster}}: member {{$labels.node}} {{with
+            query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node)}}is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="GhostMember"}and gjallarhorn:alert:lasted>=720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: CertExpiring
+        annotations:
+          action: |-
+            {{with
+            query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance"}}On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}renew it as the runbook says, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. The usual command of MicroK8s is not enough for this file.{{end}}
+          condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
+            - time()) / 86400) < 30
+          description: |-
+            {{if
+            eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.{{else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
+          runbook_url: /runbooks/CertExpiring
+          summary: |-
+            {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)}}{{$labels.cluster}}: {{$labels.file}}{{with
+            $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
+        expr: |
+          gjallarhorn:alert:value{alertname="CertExpiring"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: VoterLagging
+        annotations:
+          action: |-
+            On {{stripPort $labels.instance}}: {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else}}`df -h /var/snap`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
+          condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) -
+            quorum_raft_last_index > 1024
+          description: This voter answers on the network but does not store anything. It
+            is no help when another voter fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterLagging",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: voter {{stripPort $labels.instance}}, disk alert cleared'
+          runbook_url: /runbooks/VoterLagging
+          summary: |-
+            {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if
+            lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end}}, it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="VoterLagging"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ExporterDown
+        annotations:
+          action: |-
+            {{if
+            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
+          condition: up{job=~".*gjallarhorn-exporter.*"} == 0
+          description: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}}, {{end}}{{.Labels.host}}{{end}} went away together, and are not monitored. Look at what they share: the power, or the switch.{{else if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{.Labels.host}}{{end}}{{end}}
+          over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
+            cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
+          runbook_url: /runbooks/ExporterDown
+          summary: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}network and allow-from{{else}}power and network{{end}}{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}its service and allow-from{{else}}power and network{{end}}{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: ExporterDown
+        annotations:
+          action: |-
+            {{if
+            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
+          condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
+          description: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}}, {{end}}{{.Labels.host}}{{end}} went away together, and are not monitored. Look at what they share: the power, or the switch.{{else if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{.Labels.host}}{{end}}{{end}}
+          over: '{{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert
+            cleared{{else}}prometheus: missing exporter job alert cleared{{end}}'
+          runbook_url: /runbooks/ExporterDown
+          summary: |-
+            {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
+            gt (len $hosts) 1}}home: {{len $hosts}} hosts are not responding ({{range $at, $one:=$hosts}}{{if lt $at 5}}{{if $at}}, {{end}}{{reReplaceAll `^([^.0-9][^.]*)[.].*` "$1" .Labels.host}}{{else if eq $at 5}}, …{{end}}{{end}}). Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}network and allow-from{{else}}power and network{{end}}{{else if $labels.instance}}{{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check {{if query (printf `max_over_time(scrape_duration_seconds{job=%q,instance=%q}[10m])<1` $labels.job $labels.instance)}}its service and allow-from{{else}}power and network{{end}}{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RoleMissing
+        annotations:
+          action: |-
+            {{if
+            $value}}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{end}}
+          condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
+            gjallarhorn_role_active == 0
+          description: This host had ZFS before, and now its kernel module is not loaded.
+            No pool on it can be used or monitored.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
+          runbook_url: /runbooks/RoleMissing
+          summary: '{{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more,
+            all its pools are unavailable. Run sudo modprobe zfs{{else}}answers without
+            ZFS, its pools are not monitored. Is another machine at its address?{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}and gjallarhorn:alert:lasted>=240
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: RoleMissing
+        annotations:
+          action: 'See what the exporter looks for: `kubectl -n gjallarhorn exec $(kubectl
+            -n gjallarhorn get pods -o name -l app.kubernetes.io/component=exporter --field-selector
+            spec.nodeName={{ $labels.instance }}) -- /gjallarhorn-exporter discover --root
+            /host`.'
+          condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance,
+            role) gjallarhorn_role_active == 0
+          description: The exporter monitored this on the host before and no longer finds
+            it. It was removed, or a container does not see the host's files.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="warning",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: missing {{$labels.role}} role alert cleared'
+          runbook_url: /runbooks/RoleMissing
+          summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}}
+            role any more. Run the runbook''s command'
+        expr: |
+          gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}and gjallarhorn:alert:lasted>=240
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostnameChanged
+        annotations:
+          action: Unless you have renamed the host, give it its address back, and reserve
+            that in your DHCP server.
+          condition: host_name_info unless topk by (job, instance) (1, count_over_time(host_name_info[1d]))
+          description: If this is another machine, the right one is not monitored.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostnameChanged",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: changed hostname alert cleared'
+          runbook_url: /runbooks/HostnameChanged
+          summary: '{{stripPort $labels.instance}}: a machine called {{$labels.nodename}}
+            answers at its address now. Check that address'
+        expr: |
+          gjallarhorn:alert:value{alertname="HostnameChanged"}and gjallarhorn:alert:lasted>=1200
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SourceLost
+        annotations:
+          action: 'Check for a kernel crash: `sudo dmesg -T | grep -iE ''oops|BUG|killed''`.
+            If there is none, restart the exporter as the runbook says.'
+          condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
+            == 1
+          description: 'The child process that makes the kernel calls is gone. The exporter
+            does not start a new one: after a kernel crash it would hang.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, dead
+            helper alert cleared'
+          runbook_url: /runbooks/SourceLost
+          summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}}
+            {{$labels.source}} died. Check dmesg -T, then restart the exporter'
+        expr: gjallarhorn:alert:value{alertname="SourceLost"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SeriesLeftOut
+        annotations:
+          action: 'See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let
+            the role watch less, or report it as a bug if that finds nothing.'
+          condition: gjallarhorn_series_dropped > 0
+          description: |-
+            {{range
+            query (printf `topk(1,gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end}}Alerts and dashboards cannot show what is not on the exporter's page.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.role}}, left-out series alert
+            cleared'
+          runbook_url: /runbooks/SeriesLeftOut
+          summary: '{{stripPort $labels.instance}}: {{printf "%.0f" $value}} {{$labels.role}}
+            series left out, alerts may be missing'
+        expr: |
+          gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ExporterConfigRefused
+        annotations:
+          action: |-
+            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}See the reason: `sudo tail /var/log/containers/gjallarhorn-* -n 20`.{{with
+            $hosts}}{{if eq (first .).Labels.mistake "no backup left"}} Restore the backup targets. To drop them all on purpose, write `targets: {}` in their place.{{end}}{{end}}
+          condition: gjallarhorn_config_refused == 1
+          description: |-
+            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}Your change has no effect{{range
+            $at, $one:=$hosts}}{{if $at}},{{else}} in {{.Labels.file}} on{{end}} {{stripPort .Labels.instance}}{{end}}. With the chart, correct its value {{if match "exporter-(quorum|backup)$" $labels.job}}{{reReplaceAll "^.*-" "" $labels.job}}{{else}}exporter{{end}}.config.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterConfigRefused",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}{{if
+            gt (len $hosts) 1}}{{range $at, $one:=$hosts}}{{if $at}} {{end}}{{stripPort .Labels.instance}}{{end}}{{end}}
+          over: '{{stripPort $labels.instance}}: exporter configuration alert cleared'
+          runbook_url: /runbooks/ExporterConfigRefused
+          summary: |-
+            {{$hosts:=query (printf `gjallarhorn_config_mistake_info and on(job,file,mistake)gjallarhorn_config_mistake_info{job=%q,instance=%q}` $labels.job $labels.instance)|sortByLabel "instance"}}{{if
+            gt (len $hosts) 1}}home: {{len $hosts}} exporters{{else}}{{stripPort $labels.instance}}: exporter{{end}} cannot use {{with $hosts}}{{with (first .).Labels}}{{reReplaceAll "^.*/" "" .file}} ({{.mistake}}){{end}}{{else}}its configuration{{end}}, the last good one runs
+        expr: |
+          gjallarhorn:alert:value{alertname="ExporterConfigRefused"}and gjallarhorn:alert:lasted>=120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RouterDown
+        annotations:
+          action: 'On {{stripPort $labels.instance}}: `kubectl -n gjallarhorn get pods -o
+            wide`, then `sudo tail /var/log/containers/gjallarhorn-router-* -n 50`.'
+          condition: up{job=~".*gjallarhorn-router.*"} == 0 or gjallarhorn_router_delivery_up
+            == 0
+          description: While the router is down or no target takes its messages, nobody
+            is notified. If the router itself has sent this, correct its scrape job.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: router down alert cleared'
+          runbook_url: /runbooks/RouterDown
+          summary: '{{stripPort $labels.instance}}: {{if eq $value 1.0}}no target takes
+            the alert router''s messages, alerts are missing. Read its log{{else}}Prometheus
+            cannot reach the alert router, alerts may be missing. Check that it runs{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: RouterDown
+        annotations:
+          action: Open the targets page of Prometheus. The name of the job must contain
+            `gjallarhorn-router`.
+          condition: absent(up{job=~".*gjallarhorn-router.*"})
+          description: Alerts may still be delivered, but Prometheus does not monitor the
+            router that delivers them.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="warning",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: 'prometheus: missing router job alert cleared'
+          runbook_url: /runbooks/RouterDown
+          summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
+            the PodMonitor'
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RouterOldestUndelivered
+        annotations:
+          action: 'See the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0 --
+            /gjallarhorn-router explain`, or `sudo tail /var/log/containers/gjallarhorn-router-*
+            -n 50`.'
+          condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds)
+            > 120
+          description: The router cannot deliver to {{$labels.target}} at the moment. It
+            keeps retrying and marks the message as late.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterOldestUndelivered",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.target}}, late messages alert
+            cleared'
+          runbook_url: /runbooks/RouterOldestUndelivered
+          summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has
+            been waiting for {{humanizeDuration $value}}. Run the runbook''s command'
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterOldestUndelivered"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RouterTargetDown
+        annotations:
+          action: 'See the reason: `sudo tail /var/log/containers/gjallarhorn-router-* -n
+            50`. Fix the address or password, then test it: `kubectl -n gjallarhorn exec
+            gjallarhorn-router-0 -- /gjallarhorn-router send-test`.'
+          condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
+          description: '{{$labels.target}} rejects messages: the webhook was deleted, the
+            password is wrong, or the account is blocked. Its alerts wait until this is
+            fixed.'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.target}}, rejected messages alert
+            cleared'
+          runbook_url: /runbooks/RouterTargetDown
+          summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages.
+            Check its webhook address or password'
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterTargetDown"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RouterHeartbeatFailing
+        annotations:
+          action: 'See the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0 --
+            /gjallarhorn-router check --allow-unauthenticated`.'
+          condition: gjallarhorn_router_heartbeat_up == 0
+          description: The service outside your house may not tell you when the router or
+            the power fails.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterHeartbeatFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: heartbeat alert cleared'
+          runbook_url: /runbooks/RouterHeartbeatFailing
+          summary: '{{stripPort $labels.instance}}: the alert router''s heartbeat does not
+            arrive. Check its URL'
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterHeartbeatFailing"}and gjallarhorn:alert:lasted>=3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RouterJournalDown
+        annotations:
+          action: 'Check whether the disk is full or read-only: `df -h`, `sudo dmesg -T
+            | tail -50`.'
+          condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0
+          description: Alerts are still delivered from memory, and Alertmanager is asked
+            to send them again. Do not restart the router until the disk works.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterJournalDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: router journal alert cleared'
+          runbook_url: /runbooks/RouterJournalDown
+          summary: '{{stripPort $labels.instance}}: alert router cannot write to disk, a
+            restart would lose alerts. Check df -h and dmesg'
+        expr: |
+          gjallarhorn:alert:value{alertname="RouterJournalDown"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RouterDeadLetters
+        annotations:
+          action: 'Read the messages and the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0
+            -- /gjallarhorn-router explain`.'
+          condition: max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
+          description: The target rejected the message for good, or could not be reached
+            for a whole day. Other targets may have got it.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDeadLetters",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: undelivered messages alert cleared'
+          runbook_url: /runbooks/RouterDeadLetters
+          summary: '{{stripPort $labels.instance}}: {{$value}} {{if eq $value 1.0}}message{{else}}messages{{end}}
+            could not be delivered, the router gave up. Run the runbook''s command'
+        expr: gjallarhorn:alert:value{alertname="RouterDeadLetters"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-zfs-io
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups: []
+---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: gjallarhorn-rules-zfs
+  labels:
+    app.kubernetes.io/component: rules
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/version: 0.7.0
+    release: kube-prometheus-stack
+spec:
+  groups:
+    -
+      name: gjallarhorn-zfs-urgent
+      rules:
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+        labels: {}
+        record: gjallarhorn:alert:open
+      - expr: |
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])and gjallarhorn:alert:open)
+        labels:
+          alert_state: open
+        record: gjallarhorn:current
+      - expr: |
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
+      - expr: |
+          label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m])))-scalar(sum(resets(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[15m]))or vector(0))>=4,"alert_id","/","cluster")or gjallarhorn:current{alertname="LeaderFlapping",alert_group!~".*-optional"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: LeaderFlapping
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1 or on(cluster)max by(cluster)(quorum_leaders_claimed)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="SplitView",alert_group!~".*-optional"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: SplitView
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(quorum_store_corrupt_files>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreCorrupt",alert_group!~".*-optional"}and on(job,instance)(quorum_store_corrupt_files)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: StoreCorrupt
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(quorum_store_gaps>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreGap",alert_group!~".*-optional"}and on(job,instance)(quorum_store_gaps)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: StoreGap
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(100*host_aio_requests/host_aio_requests_max)>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
+        labels:
+          alert_group: gjallarhorn-datastore
+          alertname: AioExhausted
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
+        labels:
+          alert_group: gjallarhorn-datastore
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"}or(house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)and on(ups)((house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)<0.8 or(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)>=0.9)unless on(ups)(house_ups_status{status="CAL"}or network_ups_tools_ups_status{flag="CAL"})==1)==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")or gjallarhorn:current{alertname="MainsLost"}and on(ups)((house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on(ups)((house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100))unless on(ups)(house_ups_status{status="OFF"}or network_ups_tools_ups_status{flag="OFF"}or nut_ups_status{status="OFF"})==1)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: MainsLost
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 and max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"}or(house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)and on(ups)((house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)<0.8 or(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100)>=0.9)unless on(ups)(house_ups_status{status="CAL"}or network_ups_tools_ups_status{flag="CAL"})==1)==1,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)((house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on(ups)((house_ups_status{status="DISCHRG"}==1 or network_ups_tools_ups_status{flag="DISCHRG"}==1)unless on(ups)(house_ups_battery_charge_ratio or network_ups_tools_battery_charge/100))unless on(ups)(house_ups_status{status="OFF"}or network_ups_tools_ups_status{flag="OFF"}or nut_ups_status{status="OFF"})==1)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsBatteryLow
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(ups)(3*(house_ups_status{status="OFF"}or network_ups_tools_ups_status{flag="OFF"}or nut_ups_status{status="OFF"})or 2*(house_ups_status{status="BYPASS"}or network_ups_tools_ups_status{flag="BYPASS"}or nut_ups_status{status="BYPASS"})or house_ups_status{status="OVER"}or network_ups_tools_ups_status{flag="OVER"}or nut_ups_status{status="OVER"})>0,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsNotProtecting"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsNotProtecting
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(house_ups_up==0,"alert_id","/","job","instance","ups")or gjallarhorn:current{alertname="UpsSilent"}and on(job,instance,ups)(house_ups_up)
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsSilent
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"UpsSilent"}and on(job,instance)gjallarhorn_build_info
+        labels:
+          alert_group: gjallarhorn-house
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: KubernetesDown
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: ApiServerDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",alertname=~"ApiServerDown|KubernetesDown"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0 or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"}offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiUnderVoltage
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
+        labels:
+          alert_group: gjallarhorn-pi
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: last_over_time(quorum_members[1d])
+        record: gjallarhorn:term:urgent:members_today
+      - expr: |
+          count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info)))>1
+        record: gjallarhorn:term:urgent:clusters
+      - expr: |
+          label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1
+        record: gjallarhorn:term:urgent:growth_of_logs
+      - expr: |
+          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:urgent:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: SeparateCluster
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:urgent:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0 or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:urgent:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:urgent:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:urgent:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:urgent:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: QuorumLost
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: EtcdAlarm
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(cluster)(gjallarhorn:term:urgent:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:urgent:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max by(cluster)(gjallarhorn:term:urgent:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:urgent:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:urgent:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(gjallarhorn:term:urgent:members_today unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: StoreFrozen
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
+        labels:
+          alert_group: gjallarhorn-quorum
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60 or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceBlocked
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60 or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceBlocked
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)(gjallarhorn_source_up{role="smart",source="disks"}or(gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_state{source="gencmd",state="denied"}==1)),"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceStale
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(sum by(job,instance,rule_group)((increase(prometheus_rule_evaluation_failures_total[3m])or idelta(prometheus_rule_evaluation_failures_total[5m]))and prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"})>0 or max by(rule_group)(label_replace(last_over_time(gjallarhorn:alert:evaluated{alert_group!~".*-optional.*|.*-house-(hosts|kubernetes|watchers)"}[30m]),"rule_group","$1","alert_group","(.*)"))<scalar(max(last_over_time(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[30m]offset 2m)))-90,"alert_id","/","job","instance","rule_group")or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 2m or max by(rule_group)(label_replace(last_over_time(gjallarhorn:alert:evaluated{alert_group!~".*-optional.*|.*-house-(hosts|kubernetes|watchers)"}[30m]),"rule_group","$1","alert_group","(.*)")))
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: RulesFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(vector(1),"alert_id","/")or gjallarhorn:current{alertname="Watchdog"}and on()(vector(1))
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: Watchdog
+          severity: info
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"SourceBlocked|SourceStale"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
+        labels:
+          alert_group: gjallarhorn-watching
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          floor(100*(1-zfs_pool_available_bytes/zfs_pool_usable_bytes or zfs_pool_allocated_bytes/zfs_pool_size_bytes unless on(job,instance,pool)last_over_time(zfs_pool_available_bytes[1d])))
+        record: gjallarhorn:term:urgent:percent_full
+      - expr: |
+          label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolSuspended
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}offset 2m==1))or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolUnavailable
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)>60,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolStalled
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(zfs_pool_imported==0,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolMissing"}and on(job,instance,pool)(zfs_pool_imported)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolMissing
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed>0)<=0 or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"})<=0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsRedundancyExhausted
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or(zfs_pool_state{state="degraded"}==0)+1 and on(job,instance,pool)zfs_pool_failed_disks or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"}>=15,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0 unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolDegraded
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(zfs_pool_data_errors>0 unless on(job,instance,pool)max_over_time(zfs_pool_state{state="suspended"}[5m])==1 or on(job,instance,pool)(zfs_pool_data_errors>0)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsDataErrors"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDataErrors
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          label_join(count by(job,instance,pool)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0 and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))>=3>count by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool,vdev)zfs_vdev_errors_total or zfs_vdev_errors_total>0 unless on(job,instance,pool,vdev)zfs_vdev_info))
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsErrorsOnMostDisks
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))>0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDeviceErrors
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(zfs_disk_drops>0,"alert_id","/","job","instance","pool","guid")or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_drops
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDiskDropped
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))-on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDiskSlow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state and on(job,instance,pool)zfs_vdev_info
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsSpareFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(gjallarhorn:term:urgent:percent_full>=95 and on(job,instance,pool)(zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h]))<=0.001*zfs_pool_size_bytes or on(job,instance,pool)(gjallarhorn:term:urgent:percent_full>=95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"}>=300,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:urgent:percent_full)
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolFull
+          severity: critical
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)gjallarhorn_role_expected{role="zfs"}==0 or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolStalled|ZfsPoolFull"}and on(job,instance)zfs_up==1 and on(alertname,pool)ALERTS unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+        labels:
+          alert_group: gjallarhorn-zfs
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+        labels: {}
+        record: gjallarhorn:fault
+      - expr: |
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+        labels: {}
+        record: gjallarhorn:alert:observed
+      - expr: |
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])^0*time()-86400
+        labels: {}
+        record: gjallarhorn:labels
+      - expr: |
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        labels: {}
+        record: gjallarhorn:alert:lasted
+      - expr: |
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+        labels: {}
+        record: gjallarhorn:alert:value
+      - expr: |
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"},"alert_state","no_data","","")
+        labels: {}
+        record: gjallarhorn:alert:state
+      - expr: |
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
+        labels: {}
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-datastore-urgent
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-urgent
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-microk8s-urgent
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-pi-urgent
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-quorum-urgent
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-watching-urgent
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-zfs-urgent
+        record: gjallarhorn:alert:evaluated
+      - expr: |
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+        labels: {}
+        record: gjallarhorn:evidence
+      - alert: LeaderFlapping
+        annotations:
+          action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`.
+            The usual causes are swap and slow SD cards.'
+          condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m])))
+            >= 4
+          description: The cluster keeps losing its leader because it answers too late,
+            most often because of its disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: frequent elections alert cleared'
+          runbook_url: /runbooks/LeaderFlapping
+          summary: '{{$labels.cluster}}: {{$value}} leader elections in 15 min, each stops
+            all writes for seconds. Check disks and load'
+        expr: gjallarhorn:alert:value{alertname="LeaderFlapping",alert_group!~".*-optional"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SplitView
+        annotations:
+          action: Run `curl localhost:19137/explain/quorum` on every node and compare. Do
+            not restart any node.
+          condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed)
+            > 1
+          description: Exporters on different nodes see different leaders. Usually only
+            one of them can store anything; if both do, the changes of one get lost.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: several leaders alert cleared'
+          runbook_url: /runbooks/SplitView
+          summary: '{{$labels.cluster}}: {{$value}} nodes are seen as leader, the cluster
+            may be split. Check the network'
+        expr: |
+          gjallarhorn:alert:value{alertname="SplitView",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=30
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: StoreCorrupt
+        annotations:
+          action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i
+            mmc` for an SD card. Then delete the `corrupt-*` files.'
+          condition: quorum_store_corrupt_files > 0
+          description: dqlite renamed the damaged file and copied its content from another
+            node. The disk may do it again.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: corrupt datastore files alert cleared'
+          runbook_url: /runbooks/StoreCorrupt
+          summary: '{{stripPort $labels.instance}}: dqlite found {{$value}} corrupt {{if
+            eq $value 1.0}}file{{else}}files{{end}} and repaired the datastore. Check the
+            disk'
+        expr: |
+          gjallarhorn:alert:value{alertname="StoreCorrupt",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: StoreGap
+        annotations:
+          action: Do not restart this node now. When the other voters are up, let it leave
+            the cluster and join again (runbook).
+          condition: quorum_store_gaps > 0
+          description: Log entries are missing on the disk of this node.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: datastore log gap alert cleared'
+          runbook_url: /runbooks/StoreGap
+          summary: '{{stripPort $labels.instance}}: datastore log has a gap, dqlite may
+            not start again. Do not restart this node'
+        expr: |
+          gjallarhorn:alert:value{alertname="StoreGap",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: AioExhausted
+        annotations:
+          action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it,
+            put the setting into `/etc/sysctl.d/60-aio.conf`.'
+          condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
+          description: Programs on this host have reserved almost all asynchronous I/O requests
+            that the kernel allows.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_group!~".*-optional",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: async I/O limit alert cleared'
+          runbook_url: /runbooks/AioExhausted
+          summary: '{{stripPort $labels.instance}}: {{$value}} % of async I/O requests are
+            in use, dqlite may not start. Raise fs.aio-max-nr'
+        expr: |
+          gjallarhorn:alert:value{alertname="AioExhausted",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: MainsLost
+        annotations:
+          action: Check whether the whole house has no power or only a fuse is out. If it
+            lasts, shut down servers with disks before the battery is empty. The runbook
+            has the steps.
+          condition: house_ups_status{status="OB"} == 1 or house_ups_status{status="DISCHRG"}
+            == 1 and on (ups) house_ups_battery_charge_ratio < 0.8
+          description: The UPS supplies its devices from the battery. When that is empty,
+            they stop without a warning.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.ups "UPS"}}: power cut alert cleared'
+          runbook_url: /runbooks/MainsLost
+          summary: '{{or $labels.ups "UPS"}}: power cut{{with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})/60`
+            $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}},
+            running on battery{{end}}. Shut down what can wait'
+        expr: gjallarhorn:alert:value{alertname="MainsLost"}and gjallarhorn:alert:lasted>=30
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: UpsBatteryLow
+        annotations:
+          action: Shut down every server that the UPS supplies, those with disks first.
+            The runbook has the command.
+          condition: house_ups_status{status="LB"} == 1
+          description: There is no mains power, and the battery lasts only for a few minutes.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.ups "UPS"}}: low battery alert cleared'
+          runbook_url: /runbooks/UpsBatteryLow
+          summary: '{{or $labels.ups "UPS"}}: battery nearly empty, everything on it stops
+            within minutes. Shut down now'
+        expr: gjallarhorn:alert:value{alertname="UpsBatteryLow"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: UpsNotProtecting
+        annotations:
+          action: Read the display of the UPS, and check its load. Shut a server down before
+            you unplug it.
+          condition: house_ups_status{status=~"OFF|BYPASS|OVER"} == 1
+          description: In this state the battery does not supply its devices in a power
+            cut.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsNotProtecting",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{or $labels.ups "UPS"}}: UPS protection alert cleared'
+          runbook_url: /runbooks/UpsNotProtecting
+          summary: |-
+            {{or $labels.ups "UPS"}}: UPS is {{if
+            eq $value 3.0}}switched off and protects nothing. Switch it on{{else if eq $value 2.0}}on bypass and protects nothing. Read its display{{else}}overloaded, a power cut would stop everything. Take a device off it{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="UpsNotProtecting"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: UpsSilent
+        annotations:
+          action: 'See the reason: `curl localhost:19134/explain/house` on {{stripPort $labels.instance}}.
+            Most often unplugging the USB cable and plugging it in again helps.'
+          condition: house_ups_up == 0
+          description: Its server (NUT) does not answer or has no current data. It is unknown
+            whether there is mains power.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.ups}}: silent UPS alert cleared'
+          runbook_url: /runbooks/UpsSilent
+          summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed.
+            Check its USB cable'
+        expr: gjallarhorn:alert:value{alertname="UpsSilent"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: KubernetesDown
+        annotations:
+          action: |-
+            {{if
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: renew the certificates as the runbook says{{else}}On a node of the control plane: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not let a node leave, and do not remove or reset one.
+          condition: max(quorum_api_server_ready) == 0
+          description: No API server is ready. Running pods keep running, but nothing can
+            be started, moved or changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: Kubernetes down alert cleared'
+          runbook_url: /runbooks/KubernetesDown
+          summary: |-
+            {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: Kubernetes is down{{if
+            query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: ApiServerDown
+        annotations:
+          action: |-
+            On {{$labels.node}}: {{if
+            query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}renew the certificates as the runbook says{{else}}`sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`. The runbook has the usual causes{{end}}.
+          condition: max by (node) (quorum_api_server_ready) == 0
+          description: The API server on this node is not ready, although the host is up.
+            Another node still has one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
+          runbook_url: /runbooks/ApiServerDown
+          summary: |-
+            {{$labels.cluster}}: Kubernetes {{if
+            query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else}}{{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: PiUnderVoltage
+        annotations:
+          action: Give it a short, thick cable and its official power supply. Shut down
+            one board at a time for that, and on a node first ask `curl --fail-with-body
+            -G localhost:19137/v1/safe-to-stop -d node=NODE`.
+          condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m])
+            > 0 or rpi_throttle_active{condition="under_voltage"} == 1
+          description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
+            to cope; a deeper drop corrupts the SD card or resets the board.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltage",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: power supply alert cleared'
+          runbook_url: /runbooks/PiUnderVoltage
+          summary: '{{stripPort $labels.instance}}: power supply too weak: {{if gt $value
+            0.0}}{{$value}} voltage {{if eq $value 1.0}}drop{{else}}drops{{end}} in 10 min{{else}}below
+            4.63 V the whole time{{end}}. Check cable and charger'
+        expr: gjallarhorn:alert:value{alertname="PiUnderVoltage"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SeparateCluster
+        annotations:
+          action: |-
+            {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else}}If the node should be a member, let it join as the runbook says. It loses its own Kubernetes objects.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+          condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
+            > 1
+          description: Exporters report different clusters under one name. Most often a
+            new node has not joined yet, or an old one has left.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}}, {{end}}separate
+            cluster alert cleared'
+          runbook_url: /runbooks/SeparateCluster
+          summary: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster
+            of its own. Let it join, or give its cluster another name{{else}}{{$value}}
+            clusters have this name, one hides the faults of another. Give each its own{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="SeparateCluster"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: QuorumLost
+        annotations:
+          action: |-
+            {{with
+            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}let a node leave, and do not remove or reset one.{{end}}
+          condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
+          description: Too few voters agree, or none of them is leader. Running pods keep
+            running, but nothing can be started, moved or changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: lost quorum alert cleared'
+          runbook_url: /runbooks/QuorumLost
+          summary: |-
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
+            lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
+        expr: gjallarhorn:alert:value{alertname="QuorumLost"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: EtcdAlarm
+        annotations:
+          action: '{{if eq $labels.alarm "NOSPACE"}}Compact and defragment the database{{else}}Stop
+            and replace the member{{end}}, then disarm the alarm. The runbook has the steps.'
+          condition: max by (cluster, alarm) (quorum_alarm) == 1
+          description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running,
+            but nothing can be started, moved or changed.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
+          runbook_url: /runbooks/EtcdAlarm
+          subjects: '{{if ne $labels.alarm "NOSPACE"}}{{range $at, $one:=query (printf `group
+            by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel
+            "node"}}{{if $at}} {{end}}{{.Labels.node}}{{end}}{{end}}'
+          summary: |-
+            {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: etcd accepts no writes, {{if
+            eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
+        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: StoreFrozen
+        annotations:
+          action: |-
+            {{with
+            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+          condition: max(delta(quorum_raft_last_index[1m])) == 0
+          description: |-
+            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
+            and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.cluster}}: frozen datastore alert cleared'
+          runbook_url: /runbooks/StoreFrozen
+          summary: |-
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
+        expr: gjallarhorn:alert:value{alertname="StoreFrozen"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: SourceBlocked
+        annotations:
+          action: Run `sudo dmesg -T | tail -50` and look for a disk that is named again
+            and again. Do not run `zpool` or `zfs` yet, they would hang too.
+          condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"})
+            > 60
+          description: A call from the exporter to ZFS does not return ({{$labels.source}}).
+            Most often a disk or controller neither answers nor reports an error.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: ZFS hang alert cleared'
+          runbook_url: /runbooks/SourceBlocked
+          summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration
+            $value}}, a disk may be dead. Check dmesg -T'
+        expr: |
+          gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: critical
+      - alert: SourceBlocked
+        annotations:
+          action: Run `sudo dmesg -T | tail -50` and look for errors of the disk or the
+            firmware.
+          condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"})
+            > 60
+          description: A call from the exporter to the kernel does not return. Its metrics
+            are dropped after a few minutes, and alerts that need them cannot fire.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, hanging
+            read alert cleared'
+          runbook_url: /runbooks/SourceBlocked
+          summary: '{{stripPort $labels.instance}}: reading {{$labels.role}} {{$labels.source}}
+            has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg
+            -T'
+        expr: |
+          gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"}and gjallarhorn:alert:lasted>=60
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: SourceStale
+        annotations:
+          action: |-
+            {{if
+            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `curl localhost:19134/explain/pi`.{{else}}See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}`.{{end}}
+          condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or
+            gjallarhorn_source_up == 0
+          description: The exporter cannot read {{$labels.source}}. Old metrics are dropped,
+            and alerts that need them cannot fire.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, missing
+            data alert cleared'
+          runbook_url: /runbooks/SourceStale
+          summary: |-
+            {{stripPort $labels.instance}}: {{if
+            and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"}==1` $labels.instance))}}the exporter may not ask the firmware, throttling is not monitored. Add a udev rule{{else}}no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end}}. Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}{{end}}
+        expr: |
+          gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: RulesFailing
+        annotations:
+          action: '{{if $labels.instance}}Find the error on the rules page of Prometheus,
+            or with `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
+            logs -l app.kubernetes.io/name=prometheus --tail 200`.{{else}}See which rules
+            are missing: `kubectl -n gjallarhorn exec gjallarhorn-router-0 -- /gjallarhorn-router
+            check --allow-unauthenticated`.{{end}}'
+          condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
+          description: '{{if $labels.instance}}Prometheus cannot evaluate some of Gjallarhorn''s
+            rules, most often because two jobs scrape the same host.{{else}}Their file or
+            PrometheusRule is gone or was refused, so their alerts cannot fire.{{end}}'
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort (or $labels.instance "prometheus")}}: {{reReplaceAll "^.*;"
+            "" $labels.rule_group}}, failing rules alert cleared'
+          runbook_url: /runbooks/RulesFailing
+          summary: '{{with $labels.instance}}{{stripPort .}}: rules in {{reReplaceAll "^.*;"
+            "" $labels.rule_group}} fail, alerts may be missing. Read the log of Prometheus{{else}}prometheus:
+            rules in {{$labels.rule_group}} have stopped. Load them again{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="RulesFailing"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: Watchdog
+        annotations:
+          action: Nothing to do. If it stops, check Prometheus and Alertmanager.
+          description: A test alert that always fires. If it no longer arrives, real alerts
+            do not arrive either.
+          evidence: |-
+            {{$now:=query "floor(vector(time()))"|first|value | printf "%.0f"}}running {{$now}} {{query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))`|first|value | printf "%.0f"}} Watchdog{{range
+            query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)`}}
+            no_data {{$now}} {{printf "%.0f" .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}{{end}}{{range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)`}}
+            {{.Labels.alert_state}} {{printf "%.0f %.0f" .Value .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}{{end}}
+          over: 'prometheus: heartbeat lost, always-on alert cleared'
+          runbook_url: /runbooks/Watchdog
+          summary: 'prometheus: alerts get from the rules to the router (heartbeat, always
+            on)'
+        expr: |
+          group(last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])unless on()(gjallarhorn:alert:state{alertname="Watchdog"}offset 2m unless on()gjallarhorn:current{alertname="Watchdog"})or last_over_time(gjallarhorn:alert:value{alertname="Watchdog"}[1d])and on()absent(up))
+        labels:
+          severity: info
       - alert: ZfsPoolSuspended
         annotations:
           action: 'Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear
@@ -5237,26 +5536,6 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: critical
-      - alert: ZfsPoolRemoved
-        annotations:
-          action: If it was a mistake, write nothing to its disks, and import it as the
-            runbook says. That also works for a destroyed pool.
-          condition: time() - zfs_pool_removed_timestamp_seconds < 3600
-          description: '{{$labels.pool}} was in use and is not any more. It is no longer
-            watched, and not missed after a reboot.'
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolRemoved",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, removed pool alert
-            cleared'
-          runbook_url: /runbooks/ZfsPoolRemoved
-          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} was exported or
-            destroyed. Nothing to do if that was you'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolRemoved"}
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: info
       - alert: ZfsRedundancyExhausted
         annotations:
           action: |-
@@ -5476,73 +5755,6 @@ spec:
             printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
         expr: |
           gjallarhorn:alert:value{alertname="ZfsSpareFailed"}and gjallarhorn:alert:lasted>=300
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ZfsResilverStalled
-        annotations:
-          action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo
-            zpool iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
-          condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
-          description: Until the resilver has finished, {{$labels.pool}} can lose fewer
-            disks than it was built for.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsResilverStalled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, stalled resilver
-            alert cleared'
-          runbook_url: /runbooks/ZfsResilverStalled
-          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered
-            anything for 3 hours. Check dmesg -T'
-        expr: |
-          gjallarhorn:alert:value{alertname="ZfsResilverStalled"}and gjallarhorn:alert:lasted>=10800
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ZfsScrubOverdue
-        annotations:
-          action: |-
-            {{if
-            query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool)}}Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it.{{else}}Start one: `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
-          condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
-          description: A scrub reads all data and repairs silent corruption while there
-            is still a good copy.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsScrubOverdue",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, overdue scrub alert
-            cleared'
-          runbook_url: /runbooks/ZfsScrubOverdue
-          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for
-            {{$value}} days. Run sudo zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
-        expr: |
-          gjallarhorn:alert:value{alertname="ZfsScrubOverdue"}and gjallarhorn:alert:lasted>=3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: ZfsPoolCapacity
-        annotations:
-          action: |-
-            {{$holder:=""}}{{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
-          condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
-          description: |-
-            ZFS slows down above 90 %, and writes fail when the pool is full.{{range
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, 90 % full alert
-            cleared'
-          runbook_url: /runbooks/ZfsPoolCapacity
-          summary: |-
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels}}Most is in {{if ne .holder "data"}}{{.holder}} of {{end}}{{reReplaceAll "^.{2,}(.{19})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}
-        expr: |
-          gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""

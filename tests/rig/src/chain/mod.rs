@@ -12,7 +12,7 @@ mod page;
 mod router;
 
 pub use exporter::{Exporter, Machine};
-pub use monitoring::{Alertmanager, Pace, Prometheus, peer};
+pub use monitoring::{Alertmanager, Pace, Prometheus, peer, without_intervals};
 pub use page::Page;
 pub use router::{Router, Wiring};
 

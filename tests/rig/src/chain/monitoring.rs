@@ -322,20 +322,30 @@ fn rules(pace: Pace, folder: &Path) -> Result<Vec<PathBuf>> {
     for set in &sets {
         for entry in std::fs::read_dir(set)? {
             let path = entry?.path();
+            if !path.is_file() {
+                continue;
+            }
+
+            let mut text = without_intervals(&std::fs::read_to_string(&path)?);
             let is_meant = match pace {
                 Pace::Shipped => false,
                 Pace::Hasty(file) => path.ends_with(file),
-                _ => path.is_file(),
+                Pace::InOrder => true,
             };
             if is_meant {
-                let text = std::fs::read_to_string(&path)?;
                 let rules = text.split_inclusive("\n\n");
-                let text: String = rules.map(|rule| hastened(rule, pace)).collect();
-                std::fs::write(path, text)?;
+                text = rules.map(|rule| hastened(rule, pace)).collect();
             }
+            std::fs::write(path, text)?;
         }
     }
     Ok(sets.map(|set| set.join("*.yaml")).into())
+}
+
+/// A rule file whose groups all have the interval of Prometheus, for a test that sets a short one.
+#[must_use]
+pub fn without_intervals(rules: &str) -> String {
+    rules.replace("\n  interval: 1m\n", "\n")
 }
 
 /// What counts events, so that an alert about them is over when its window is.

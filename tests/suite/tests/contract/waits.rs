@@ -1,7 +1,7 @@
 //! The pairs of our alerts in the table of inhibitions, in simulated time. Both faults begin at
 //! once and end together, and the phone must ring once.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result};
 use gjallarhorn_engine::{Labels, Matcher, Scrape, Severity};
@@ -28,14 +28,80 @@ pub(super) struct Alert {
     wait: u64,
 }
 
+/// Where each alert is evaluated, by its name: its set, its group in the chart, and whether that
+/// is the urgent one.
+struct Groups(BTreeMap<String, (String, String, bool)>);
+
+impl Groups {
+    fn read() -> Result<Groups> {
+        let chart = folder().join("../deploy/kustomize/parts/monitoring/manifests.yaml");
+        let mut in_chart = BTreeMap::new();
+        for object in tree::read(&chart)?.split("\n---\n") {
+            let object: Value = yaml_serde::from_str(object)?;
+            for group in items(&object["spec"]["groups"]) {
+                let alerts = items(&group["rules"]).filter_map(|rule| rule["alert"].as_str());
+                in_chart
+                    .extend(alerts.map(|name| (name.to_owned(), text(&group["name"]).to_owned())));
+            }
+        }
+
+        let catalogue = read("catalogue.yaml")?;
+        let mut groups = BTreeMap::new();
+        for (name, alert) in catalogue["alerts"].as_object().into_iter().flatten() {
+            let group = in_chart.get(name).cloned().unwrap_or_default();
+            let is_urgent = group.ends_with("-urgent");
+            groups.insert(
+                name.clone(),
+                (text(&alert["set"]).to_owned(), group, is_urgent),
+            );
+        }
+        Ok(Groups(groups))
+    }
+
+    /// How many seconds later than its target a cause may be seen. Prometheus spreads the
+    /// evaluations of its groups over their interval.
+    fn lag(&self, cause: &Alert, target: &Alert) -> u64 {
+        match [cause, target].map(|alert| &self.0[&alert.labels["alertname"]]) {
+            [cause, target] if cause == target => 0,
+            [(_, _, true), _] => 15,
+            _ => 60,
+        }
+    }
+}
+
+#[test]
+fn what_rings_within_minutes_about_a_pool_the_power_or_the_datastore_is_urgent() -> Result<()> {
+    let (catalogue, groups) = (read("catalogue.yaml")?, Groups::read()?);
+    let mut tried = 0;
+    for alert in alerts()? {
+        let name = &alert.labels["alertname"];
+        let file = text(&catalogue["alerts"][name]["file"]);
+        let (set, _, is_urgent) = &groups.0[name];
+        let is_about = ["zfs", "quorum", "datastore"].contains(&file)
+            || ["Mains", "Ups", "PiUnderVoltage"]
+                .iter()
+                .any(|start| name.starts_with(start));
+        if set == "essential" && is_about && alert.wait < 600 && alert.labels["severity"] != "info"
+        {
+            assert!(is_urgent, "{name}");
+            tried += 1;
+        }
+    }
+    assert!(tried > 20, "only {tried} alerts");
+    Ok(())
+}
+
 #[test]
 fn a_cause_waits_no_longer_than_what_it_explains() -> Result<()> {
-    let alerts = alerts()?;
+    let (alerts, groups) = (alerts()?, Groups::read()?);
     let mut twice = BTreeSet::new();
     for rule in items(&read("inhibitions.yaml")?["inhibit_rules"]) {
         let targets = matching(&alerts, rule, "target_matchers")?;
         for cause in matching(&alerts, rule, "source_matchers")? {
             for target in &targets {
+                let mut cause = cause.clone();
+                cause.wait += groups.lag(&cause, target);
+
                 // A more severe alert is never held back, and an info alert never rings.
                 let severities = Severity::Warning..=Severity::of(&cause.labels);
                 let can_be_held = severities.contains(&Severity::of(&target.labels));

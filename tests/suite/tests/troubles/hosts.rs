@@ -240,6 +240,7 @@ fn start_prometheus(script: &str, folder: &TempDir) -> Result<(Running, u16)> {
     let path = |name: &str| -> PathBuf { folder.path().join(name) };
     fs::create_dir(path("data"))?;
     let rules = fs::read_to_string(checkout().join("rules/essential/prometheus.yaml"))?;
+    let rules = gjallarhorn_rig::chain::without_intervals(&rules);
     fs::write(path("rules.yaml"), rules.replace("for: 300s", "for: 5s"))?;
     let config = "global: {scrape_interval: 1s, evaluation_interval: 1s}
 rule_files: [rules.yaml]
