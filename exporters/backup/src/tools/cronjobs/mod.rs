@@ -67,8 +67,6 @@ impl Source for Config {
                 Verifications::list(api, all, OF_CRONJOB).await?,
             ))
         })?;
-        // The controller that starts the Jobs reads the clock of its host, most often in the same
-        // house as this one.
         let mut reading = parse::reading(&cronjobs, &jobs, &TimeZone::system());
         verifications.add_to_cronjobs(&mut reading);
         Ok(reading)

@@ -16,6 +16,8 @@ use crate::kubernetes::parse::{Metadata, checked_schedule, short};
 use crate::model::schedule::{ScheduleError, time_zone};
 use crate::model::{Backup, Gone, Item, Outcome, Reading, Schedule};
 
+mod clock;
+
 /// A CronJob.
 #[derive(Debug, Deserialize)]
 pub struct CronJob {
@@ -37,6 +39,7 @@ struct CronJobSpec {
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct CronJobStatus {
+    last_schedule_time: Option<Timestamp>,
     last_successful_time: Option<Timestamp>,
 }
 
@@ -114,8 +117,8 @@ struct Condition {
     message: Option<String>,
 }
 
-/// One item for each CronJob, `namespace/name`. `zone` is that of the clock that starts the Jobs,
-/// for CronJobs that name none.
+/// One item for each CronJob, `namespace/name`. `zone` is assumed for a CronJob that names none,
+/// unless its last start shows another.
 #[must_use]
 pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
     let mut owned: HashMap<&str, Vec<&Job>> = HashMap::new();
@@ -132,19 +135,20 @@ pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
     };
     for cronjob in cronjobs {
         let name = cronjob.metadata.full_name();
+        let jobs = owned
+            .get(cronjob.metadata.uid.as_str())
+            .map_or(&[][..], Vec::as_slice);
+        let item = cronjob.item(jobs);
         let schedule = checked_schedule(
-            cronjob.schedule(zone),
+            cronjob.schedule(zone, &item.backups),
             &format!("CronJob {name}"),
             &cronjob.spec.schedule,
             &mut reading,
         );
-        let jobs = owned
-            .get(cronjob.metadata.uid.as_str())
-            .map_or(&[][..], Vec::as_slice);
         let item = Item {
             schedule,
             paused: cronjob.spec.suspend,
-            ..cronjob.item(jobs)
+            ..item
         };
         reading.items.insert(name, item);
     }
@@ -152,13 +156,16 @@ pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
 }
 
 impl CronJob {
-    fn schedule(&self, zone: &TimeZone) -> Result<Schedule, ScheduleError> {
-        let zone = self
-            .spec
-            .time_zone
-            .as_deref()
-            .map_or_else(|| Ok(zone.clone()), time_zone)?;
-        Schedule::of_kubernetes(&self.spec.schedule, &zone)
+    fn schedule(&self, zone: &TimeZone, runs: &[Backup]) -> Result<Schedule, ScheduleError> {
+        let times = &self.spec.schedule;
+        if let Some(name) = &self.spec.time_zone {
+            return Schedule::of_kubernetes(times, &time_zone(name)?);
+        }
+        let assumed = Schedule::of_kubernetes(times, zone)?;
+        Ok(match self.status.last_schedule_time {
+            Some(last_start) if !times.contains("TZ=") => clock::learn(assumed, last_start, runs),
+            _ => assumed,
+        })
     }
 
     fn item(&self, jobs: &[&Job]) -> Item {
