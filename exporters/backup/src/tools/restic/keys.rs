@@ -128,14 +128,7 @@ impl Keys {
         {
             return Err(denied(why));
         }
-        // The file may be newer than the copy that systemd has made of it.
-        let mut why = format!(
-            "no key of the repository has the password that was read from {}",
-            self.password_file
-        );
-        if is_empty {
-            why.push_str(", which is empty");
-        }
+        let mut reasons = Vec::new();
         for ((name, hash), file) in attempt.files.iter().zip(parsed) {
             match file.map(|file| open(&file, &attempt.password)) {
                 Ok(Some(key)) => {
@@ -148,12 +141,20 @@ impl Keys {
                     return Ok(key);
                 }
                 Ok(None) => {}
-                Err(error) => why = format!("{why}; the key {name} was not tried: {error}"),
+                Err(error) => reasons.push(format!("the key {name} was not tried: {error}")),
             }
         }
-        why.push_str(
-            "; put a new password into that file, and with systemd run `sudo gjallarhorn-exporter setup`",
-        );
+        // If no key was tried, nothing is known about the password.
+        if reasons.is_empty() || reasons.len() < attempt.files.len() {
+            // The file may be newer than the copy that systemd has made of it.
+            reasons.push(format!(
+                "no key of the repository has the password that was read from {}{}; put a new password into that file, \
+                 and with systemd run `sudo gjallarhorn-exporter setup`",
+                self.password_file,
+                if is_empty { ", which is empty" } else { "" }
+            ));
+        }
+        let why = reasons.join("; ");
         let failure = denied(&why);
         self.refused = Some((attempt, why));
         Err(failure)

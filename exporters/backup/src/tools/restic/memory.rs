@@ -17,8 +17,8 @@ pub(super) fn check(bytes: u64, root: &Path) -> Result<(), String> {
         return Ok(());
     }
     Err(format!(
-        "it takes {} MiB, which the exporter's memory limit does not allow; `restic key add` makes a key that takes 32 MiB, \
-         or raise the limit to {} MiB (MemoryMax= in the unit)",
+        "it takes {} MiB, more than the exporter's memory limit allows; add a smaller key with the same password (`restic key add`), \
+         or raise the limit to {} MiB (MemoryMax= of the unit, backup.resources of the chart)",
         bytes >> 20,
         (bytes + REST) >> 20
     ))

@@ -327,6 +327,21 @@ fn quotes_in_the_password_file_may_or_may_not_belong_to_the_password() {
 }
 
 #[test]
+fn the_password_is_not_blamed_if_no_key_could_be_tried() {
+    let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
+    let mut source = source(&memory, &folder, "");
+    memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
+    let large = r#"{"kdf": "scrypt", "N": 262144, "r": 8, "p": 1, "salt": "", "data": ""}"#;
+    memory.put("keys/1", large.as_bytes().to_vec());
+    let denied = text(source.reading(at(NOW), None));
+    assert!(
+        denied.starts_with("open /srv/restic: denied: the key 1 was not tried: it asks for more")
+            && !denied.contains("new password"),
+        "{denied}"
+    );
+}
+
+#[test]
 fn a_wrong_password_is_tried_once() {
     let (memory, folder) = (Memory::new(&KEY, "another"), tempfile::tempdir().unwrap());
     let mut source = source(&memory, &folder, "");
