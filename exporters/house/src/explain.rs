@@ -22,7 +22,7 @@ const LOW_BELOW: f64 = 0.9;
 /// What to do about a website that is "login only".
 const LOGIN_ADVICE: &str = "  Behind a login, an app that is down is not noticed. Under `websites`, list instead a path\n  \
                             that needs no login, or the app's own address or tcp://HOST:PORT. If the website has\n  \
-                            only moved, as to www., list the address at which a browser ends.\n";
+                            only moved, list the address at which a browser ends.\n";
 
 /// The whole text.
 pub(crate) fn text(house: &House, now: Timestamp) -> String {

@@ -1,8 +1,8 @@
 //! Asks a website for a page, and reads its certificate even if it is expired or not trusted. Of
 //! other services, it only opens the port.
 //!
-//! It does not matter who answers: a redirect is followed only on the same host. No error has a
-//! query or a `Location`, because they may contain a secret.
+//! It does not matter who answers: a redirect is followed only on the same host, with or
+//! without `www.`. No error has a query or a `Location`, because they may contain a secret.
 
 use std::io;
 use std::time::Duration;
@@ -83,9 +83,10 @@ impl Visit {
         deadline: Deadline,
     ) -> io::Result<Reached> {
         let first = format!("{scheme}://{}{}", website.server(), website.path);
-        let mut url = Url::parse(&first).map_err(io::Error::other)?;
+        let first = Url::parse(&first).map_err(io::Error::other)?;
+        let mut url = first.clone();
         for _ in 0..=REDIRECTS {
-            let answer = self.get(&url, &website.host, deadline)?;
+            let answer = self.get(&url, deadline)?;
             match answer.status {
                 301 | 302 | 303 | 307 | 308 => {}
                 ..=399 => return Ok(Reached::Service),
@@ -101,7 +102,7 @@ impl Visit {
                 .get("location")
                 .and_then(|location| url.join(&String::from_utf8_lossy(location.as_bytes())).ok())
                 .ok_or_else(|| io::Error::other("it redirects without a valid address"))?;
-            if next.host() != url.host() {
+            if !is_same_website(&first, &next) {
                 return Ok(Reached::Login);
             }
             url = next;
@@ -112,7 +113,7 @@ impl Visit {
 
     /// Sends one request. Each has its own settings for TLS, so that no session is resumed with an
     /// old certificate.
-    fn get(&mut self, url: &Url, host: &str, deadline: Deadline) -> io::Result<Probed> {
+    fn get(&mut self, url: &Url, deadline: Deadline) -> io::Result<Probed> {
         self.status = None;
         let (left, cookies) = (
             deadline.left()?,
@@ -133,6 +134,7 @@ impl Visit {
 
         if let Some(certificate) = answer.certificate.as_deref().map(CertificateDer::from) {
             // The end of such a certificate would end the alert about the website's own.
+            let host = url.host_str().unwrap_or_default();
             if ServerName::try_from(host).is_ok_and(|name| !is_for(&certificate, &name)) {
                 let why = "its certificate is for another name, so browsers refuse it";
                 return Err(io::Error::other(why));
@@ -147,6 +149,15 @@ impl Visit {
         }
         Ok(answer)
     }
+}
+
+/// Whether both have the same host, apart from a `www.` before one of them.
+fn is_same_website(one: &Url, other: &Url) -> bool {
+    let adds_www = |short: &Url, long: &Url| {
+        let names = short.domain().zip(long.domain());
+        names.is_some_and(|(short, long)| long.strip_prefix("www.") == Some(short))
+    };
+    one.host() == other.host() || adds_www(one, other) || adds_www(other, one)
 }
 
 /// Whether a certificate is for this name. An ingress without a certificate for a website sends one
@@ -269,6 +280,22 @@ mod tests {
         let error = answer.outcome.unwrap_err().to_string();
         assert!(error.contains("for another name"), "{error}");
         assert_eq!((answer.expiry, answer.status), (None, None));
+    }
+
+    #[test]
+    fn a_redirect_may_add_or_drop_www_and_nothing_else() {
+        let url = |host| Url::parse(&format!("https://{host}/")).unwrap();
+        for (one, other, expected) in [
+            ("example.org", "example.org:8443", true),
+            ("example.org", "WWW.example.org", true),
+            ("www.example.org", "example.org", true),
+            ("example.org", "auth.example.org", false),
+            ("example.org", "www.www.example.org", false),
+            ("example.org", "www.example.org.example.net", false),
+            ("127.0.0.1", "127.0.0.2", false),
+        ] {
+            assert_eq!(is_same_website(&url(one), &url(other)), expected, "{other}");
+        }
     }
 
     fn redirect(scheme: &str, to: &TcpListener) -> String {
