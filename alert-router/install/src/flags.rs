@@ -9,7 +9,7 @@ use gjallarhorn_daemon::config::TargetFlags;
 use gjallarhorn_daemon::config::source::{DEFAULT_FILE, Overrides, Source};
 use gjallarhorn_service::log;
 
-/// Flags that every verb takes.
+/// Flags that every verb accepts. Its help shows those that it uses.
 #[derive(Clone, Debug, Default, Args)]
 pub struct Options {
     /// Configuration file [default: /etc/gjallarhorn/router.yaml, if it exists]
@@ -30,8 +30,7 @@ pub struct Options {
     /// ring your phone
     #[arg(long, global = true)]
     pub allow_unauthenticated: bool,
-    /// Log this level and above: error, warn, info, debug or trace [default: info, warn unless
-    /// serving]
+    /// Log this level and above: error, warn, info, debug or trace [default: info]
     #[arg(long = "log.level", value_name = "LEVEL", global = true)]
     pub log_level: Option<log::Level>,
     /// Format of the log: logfmt or json

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{CommandFactory as _, Parser, Subcommand, ValueEnum};
 use gjallarhorn_install::flags::{AlertsOptions, CheckOptions, Options, SetupOptions};
-use gjallarhorn_release::{Destination, VERSION};
+use gjallarhorn_release::{Destination, VERSION, hide_unused_flags};
 
 pub(crate) const EXAMPLES: &str = "\
 Examples:
@@ -203,7 +203,20 @@ pub(crate) enum Command {
 /// The whole command line.
 #[must_use]
 pub fn command() -> clap::Command {
-    CommandLine::command()
+    hide_unused_flags(CommandLine::command(), |verb| match verb {
+        "serve" => {
+            "config web.listen-address web.config.file state-dir allow-unauthenticated \
+             log.level log.format"
+        }
+        "check" => "config web.listen-address web.config.file state-dir allow-unauthenticated",
+        "setup" | "status" | "explain" | "maintenance" | "close" | "login" | "send-test"
+        | "reload" => "config web.listen-address web.config.file state-dir",
+        "history" => "config state-dir",
+        "alerts" | "rules" => "config",
+        "alerts apply" => "config settings prometheus",
+        "replace-stuck-pods" => "log.level log.format",
+        _ => "",
+    })
 }
 
 /// What `render` prints.
@@ -218,4 +231,73 @@ pub(crate) enum Medium {
     Mail,
     /// The mail's HTML
     Html,
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::FromArgMatches as _;
+
+    use super::*;
+
+    fn flags_in_help(verb: &str) -> String {
+        let words = ["router"].into_iter().chain(verb.split(' ')).chain(["-h"]);
+        let help = command()
+            .try_get_matches_from(words)
+            .unwrap_err()
+            .to_string();
+        let firsts = help
+            .lines()
+            .filter_map(|line| line.split_whitespace().next());
+        let mut flags: Vec<_> = firsts.filter_map(|word| word.strip_prefix("--")).collect();
+        flags.sort_unstable();
+        flags.join(" ")
+    }
+
+    #[test]
+    fn the_help_of_a_verb_has_only_the_flags_that_it_uses() {
+        for (verb, flags) in [
+            ("render", "source target"),
+            ("history", "config days state-dir"),
+            ("alerts", "config prometheus settings"),
+            ("alerts apply", "config force prometheus settings"),
+            ("alerts schema", ""),
+        ] {
+            assert_eq!(flags_in_help(verb), flags, "{verb}");
+        }
+    }
+
+    #[test]
+    fn serve_shows_all_common_flags() {
+        let program = command();
+        let mut all: Vec<_> = program
+            .get_arguments()
+            .filter_map(clap::Arg::get_long)
+            .collect();
+        all.sort_unstable();
+        assert_eq!(flags_in_help("serve"), all.join(" "));
+    }
+
+    #[test]
+    fn a_common_flag_is_accepted_on_either_side_of_any_verb() {
+        for verb in [
+            "serve",
+            "check",
+            "dashboards out",
+            "alerts apply",
+            "alerts schema",
+        ] {
+            for line in [
+                format!("router --state-dir /a --log.format json {verb}"),
+                format!("router {verb} --state-dir /a --log.format json"),
+            ] {
+                let matches = command().try_get_matches_from(line.split(' ')).unwrap();
+                let options = CommandLine::from_arg_matches(&matches).unwrap().options;
+                assert_eq!(
+                    (options.state_dir, options.log_format),
+                    (Some("/a".into()), "json".parse().unwrap()),
+                    "{line}"
+                );
+            }
+        }
+    }
 }

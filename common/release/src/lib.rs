@@ -1,11 +1,13 @@
 //! What both programs know about their release: its version, where it is published, and its alert
-//! rules and dashboards.
+//! rules and dashboards. Also what their command lines share.
 
 mod files;
+mod help;
 mod packed;
 mod table;
 
 pub use files::{Destination, dashboards};
+pub use help::hide_unused_flags;
 pub use packed::{rule_files, rule_sources};
 pub use table::{AlertRule, essential_rules};
 

@@ -24,10 +24,11 @@ mod verbs;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use clap::{CommandFactory as _, Parser as _};
+use clap::FromArgMatches as _;
 use gjallarhorn_metrics::Definition;
 
 use cli::Cli;
+pub use cli::command;
 use paths::Paths;
 pub use registry::ROLES;
 
@@ -37,7 +38,8 @@ pub fn main(arguments: &[OsString], state_directory: Option<&str>) -> ExitCode {
     if let Some(code) = verbs::child::run(arguments) {
         return code;
     }
-    let mut cli = Cli::parse_from(arguments);
+    let matches = command().get_matches_from(arguments);
+    let mut cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     let program = arguments
         .first()
         .map(|word| word.to_string_lossy())
@@ -57,12 +59,6 @@ pub fn main(arguments: &[OsString], state_directory: Option<&str>) -> ExitCode {
         state_directory,
     );
     verbs::run(cli, &paths)
-}
-
-/// The definition of the command line.
-#[must_use]
-pub fn command() -> clap::Command {
-    Cli::command()
 }
 
 /// The family tables of all roles, and the table of the metrics about the program itself.

@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use clap::{Args, Parser, Subcommand};
-use gjallarhorn_release::{Destination, VERSION};
+use clap::{Args, CommandFactory as _, Parser, Subcommand};
+use gjallarhorn_release::{Destination, VERSION, hide_unused_flags};
 use gjallarhorn_service::config::{self, Span, config_file};
 use gjallarhorn_service::log;
 
@@ -49,9 +49,29 @@ pub(crate) struct Cli {
     pub(crate) options: Options,
 }
 
-/// Flags that every verb takes.
+/// The definition of the command line.
+#[must_use]
+pub fn command() -> clap::Command {
+    hide_unused_flags(Cli::command(), |verb| match verb {
+        "serve" | "check" | "explain" | "setup" => {
+            "config role web.listen-address web.config.file root state-dir log.level log.format"
+        }
+        "safe-to-stop" => {
+            "config web.listen-address web.config.file root state-dir log.level log.format"
+        }
+        "once" | "discover" => "config role root state-dir log.level log.format",
+        "record" => "config role root log.level log.format",
+        "read-smart" => "config root log.level log.format",
+        "run" => "config state-dir log.level log.format",
+        "families" => "role",
+        "own-state" => "state-dir",
+        _ => "",
+    })
+}
+
+/// Flags that every verb accepts. [`command`] says which verbs use them.
 #[derive(Clone, Debug, Args)]
-#[command(next_help_heading = "Options of every command")]
+#[command(next_help_heading = "Common options")]
 pub(crate) struct Options {
     /// Configuration file [default: /etc/gjallarhorn/exporter.yaml, if it exists]
     #[arg(long, value_name = "FILE", global = true)]
@@ -253,4 +273,69 @@ fn timeout(text: &str) -> Result<Duration, String> {
     let span = config::parse::<Span<1, 86_400>>("--timeout", text);
     span.map(Span::get)
         .map_err(|_| "expected a time from 1s to 24h, such as 90s or 15m".to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::FromArgMatches as _;
+
+    use super::*;
+
+    fn flags_in_help(verb: &str) -> String {
+        let words = ["exporter"]
+            .into_iter()
+            .chain(verb.split(' '))
+            .chain(["-h"]);
+        let help = command()
+            .try_get_matches_from(words)
+            .unwrap_err()
+            .to_string();
+        let firsts = help
+            .lines()
+            .filter_map(|line| line.split_whitespace().next());
+        let mut flags: Vec<_> = firsts.filter_map(|word| word.strip_prefix("--")).collect();
+        flags.sort_unstable();
+        flags.join(" ")
+    }
+
+    #[test]
+    fn the_help_of_a_verb_has_only_the_flags_that_it_uses() {
+        for (verb, flags) in [
+            ("rules", "force plain router-url"),
+            ("schema", ""),
+            ("families", "format role"),
+            ("read-smart", "config container log.format log.level root"),
+        ] {
+            assert_eq!(flags_in_help(verb), flags, "{verb}");
+        }
+    }
+
+    #[test]
+    fn serve_shows_all_common_flags() {
+        let program = command();
+        let mut all: Vec<_> = program
+            .get_arguments()
+            .filter_map(clap::Arg::get_long)
+            .collect();
+        all.sort_unstable();
+        assert_eq!(flags_in_help("serve"), all.join(" "));
+    }
+
+    #[test]
+    fn a_common_flag_is_accepted_on_either_side_of_any_verb() {
+        for verb in ["serve", "check", "families", "rules out", "man"] {
+            for line in [
+                format!("exporter --state-dir /a --log.format json {verb}"),
+                format!("exporter {verb} --state-dir /a --log.format json"),
+            ] {
+                let matches = command().try_get_matches_from(line.split(' ')).unwrap();
+                let options = Cli::from_arg_matches(&matches).unwrap().options;
+                assert_eq!(
+                    (options.state_dir, options.log_format),
+                    (Some("/a".into()), "json".parse().unwrap()),
+                    "{line}"
+                );
+            }
+        }
+    }
 }

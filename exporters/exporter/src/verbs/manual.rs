@@ -2,17 +2,16 @@
 
 use std::process::ExitCode;
 
-use clap::CommandFactory as _;
 use clap_complete::Shell;
 
 use super::print;
-use crate::cli::Cli;
+use crate::cli;
 
 pub(super) fn completions(shell: Shell) -> anyhow::Result<ExitCode> {
     let mut text = Vec::new();
     clap_complete::generate(
         shell,
-        &mut Cli::command(),
+        &mut cli::command(),
         "gjallarhorn-exporter",
         &mut text,
     );
@@ -22,7 +21,7 @@ pub(super) fn completions(shell: Shell) -> anyhow::Result<ExitCode> {
 
 pub(super) fn page() -> anyhow::Result<ExitCode> {
     let mut text = Vec::new();
-    clap_mangen::Man::new(Cli::command()).render(&mut text)?;
+    clap_mangen::Man::new(cli::command()).render(&mut text)?;
     print(&String::from_utf8_lossy(&text))?;
     Ok(ExitCode::SUCCESS)
 }

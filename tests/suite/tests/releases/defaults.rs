@@ -33,7 +33,7 @@ pub(super) fn list(programs: &Path, sources: &Path) -> Result<Lines> {
 
 /// From the help. A default of several words is a description, which may be reworded.
 fn flags(program: &Path, command: &[&str], lines: &mut Lines) -> Result<()> {
-    let help = output(Command::new(program).args(command).arg("-h"))?;
+    let help = interface::help(program, command)?;
     let (mut flag, words): (&str, Vec<_>) = ("", help.split_whitespace().collect());
     let is_name =
         |word: &&str| word.starts_with(['-', '<']) || word.starts_with('[') && word.ends_with(']');

@@ -51,9 +51,33 @@ fn declared(programs: &Path, sources: &Path) -> Result<Lines> {
     Ok(lines)
 }
 
+/// The help of a command, and that of each flag above it which it accepts without showing it.
+pub(super) fn help(program: &Path, command: &[&str]) -> Result<String> {
+    let ask = |flag: &[&str]| output(Command::new(program).args(command).args(flag).arg("-h"));
+    let mut text = ask(&[])?;
+    let Some((_, parent)) = command.split_last() else {
+        return Ok(text);
+    };
+
+    let mut is_hidden = false;
+    for line in help(program, parent)?.lines() {
+        let first = line.split_whitespace().next().unwrap_or_default();
+        // A continued line of a flag's text is indented further.
+        if !line.starts_with("       ") {
+            is_hidden = first.starts_with("--")
+                && !text.contains(&format!("\n      {first} "))
+                && !ask(&[first])?.contains("unexpected argument");
+        }
+        if is_hidden {
+            text.extend(["\n", line]);
+        }
+    }
+    Ok(text)
+}
+
 /// Commands, flags and their values, from the help.
 fn commands(program: &Path, command: &[&str], lines: &mut Lines) -> Result<()> {
-    let help = output(Command::new(program).args(command).arg("-h"))?;
+    let help = help(program, command)?;
     let flags = help
         .lines()
         .filter(|line| line.trim().starts_with('-'))
