@@ -47,7 +47,7 @@ pub(crate) struct Group {
     pub(crate) is_urgent: bool,
     /// Of one of the [`Group::parts`]: the names of the urgent alerts.
     #[serde(skip)]
-    urgent: BTreeSet<String>,
+    pub(crate) urgent: BTreeSet<String>,
 }
 
 impl Group {

@@ -20,7 +20,7 @@ groups:
         placeholders: {NODE: host_name}
         router:
           # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 1m}]
+          waits_for_cause: [{for: 90s}]
         labels:
           severity: warning
         annotations:

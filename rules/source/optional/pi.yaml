@@ -237,7 +237,7 @@ groups:
         placeholders: {NODE: host_name}
         router:
           # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 1m}]
+          waits_for_cause: [{for: 90s}]
           explained_by:
             - {alerts: [SourceBlocked, SourceLost], same: [instance, role, source]}
             - {alerts: [SourceStale], same: [instance, role, source]}

@@ -24,7 +24,7 @@ groups:
         tile: too few voters
         router:
           # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 1m}]
+          waits_for_cause: [{for: 90s}]
           explained_by:
             - {alerts: [QuorumNoTolerance], same: [cluster]}
             - {alerts: [HaNotEnabled], same: [cluster]}
@@ -67,7 +67,7 @@ groups:
           threshold: clamp_min(min(quorum_store_size_bytes{@}) * ${percent} / 100, ${mebibytes} * 2^20)
         router:
           # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 1m}]
+          waits_for_cause: [{for: 90s}]
           explained_by:
             - {alerts: [VoterLagging], same: [cluster, instance]}
         labels:

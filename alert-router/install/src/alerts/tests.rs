@@ -26,7 +26,7 @@ fn alerts_in<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
 }
 
 #[test]
-fn without_settings_the_files_have_the_default_rules_in_two_groups() {
+fn without_settings_the_files_have_the_default_rules_in_three_groups() {
     let example = Source::parse(include_str!("../../../../deploy/debian/alerts.yaml")).unwrap();
     let files = example.rule_files().unwrap();
     assert!(files == rule_files("/no/such/alerts.yaml".as_ref()).unwrap());
@@ -44,7 +44,8 @@ fn without_settings_the_files_have_the_default_rules_in_two_groups() {
         text.matches("      rules: gjallarhorn\n").count(),
         alerts.len()
     );
-    assert_eq!(text.matches("\n- name: ").count(), 2);
+    assert_eq!(text.matches("\n- name: ").count(), 3);
+    assert_eq!(text.matches("\n  interval: 1m\n").count(), 2);
     assert!(
         text.contains("  # PiTooHot, from rules/source/essential/pi.yaml\n  - alert: PiTooHot\n")
     );

@@ -76,6 +76,7 @@ fn the_rules_have_only_keys_that_an_old_operator_knows() -> Result<()> {
             "annotations",
             "expr",
             "for",
+            "interval",
             "labels",
             "name",
             "record",

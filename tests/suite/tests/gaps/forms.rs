@@ -121,9 +121,10 @@ fn a_plain_rule_needs_no_recorded_series() -> Result<()> {
     let names = |groups: &[Value]| {
         let alerts = groups.iter().flat_map(rules_of);
         let alerts = alerts.filter(|rule| rule["alert"].is_string());
-        Vec::from_iter(
-            alerts.map(|rule| format!("{} {}", rule["alert"], rule["labels"]["severity"])),
-        )
+        let names = alerts.map(|rule| format!("{} {}", rule["alert"], rule["labels"]["severity"]));
+        let mut names = Vec::from_iter(names);
+        names.sort();
+        names
     };
     let plain = groups_below(&checkout().join("rules/plain"))?;
     assert_eq!(names(&plain), names(&groups_in(&checkout())?));

@@ -102,7 +102,10 @@ impl Rules {
             None => promtool::seconds(alert["for"].as_str().unwrap_or("0s"))?,
         };
         let names_it = |rule: &&Value| {
-            let mut words = rule["expr"].as_str().unwrap_or_default().split(['"', '|']);
+            // A sign that holds for the whole group may list its alerts too.
+            let lines = rule["expr"].as_str().unwrap_or_default().lines();
+            let lines = lines.filter(|line| !line.contains("{alert_group="));
+            let mut words = lines.flat_map(|line| line.split(['"', '|']));
             rule["labels"]["alert_state"] == "removed" && words.any(|word| word == case.alert)
         };
         let mut watchdog: Vec<Value> = groups
