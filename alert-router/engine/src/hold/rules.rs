@@ -16,6 +16,10 @@ use crate::traits::AlertKind;
 pub(crate) const CAUSE_ARRIVES: Duration = Duration::from_secs(10);
 /// The same for a critical alert.
 const CAUSE_OF_CRITICAL_ARRIVES: Duration = Duration::from_secs(3);
+/// The waits after a cause are made for a rule that is evaluated this often.
+const SHORT_INTERVAL: Duration = Duration::from_secs(15);
+/// Our rules need an evaluation this often. A longer gap was a pause of their Prometheus.
+const LONGEST_INTERVAL: Duration = Duration::from_secs(120);
 /// How long an alert may outlast the fault of a node or a cluster. Pods take minutes, and rules
 /// look back.
 const AFTER_CLUSTER: Duration = Duration::from_secs(10 * 60);
@@ -45,14 +49,23 @@ impl Wait {
             Self::Arrived if alert.severity == Severity::Critical => CAUSE_OF_CRITICAL_ARRIVES,
             Self::Arrived => CAUSE_ARRIVES,
             Self::BeforeNode => nodes::head_start(alert),
-            Self::CauseEnded => END_ARRIVES,
-            Self::ClusterRecovered if AlertKind::SlowToEnd.fits(&alert.labels) => AFTER_CLUSTER * 2,
-            Self::ClusterRecovered => AFTER_CLUSTER,
+            Self::CauseEnded => END_ARRIVES + lag(alert),
+            Self::ClusterRecovered if AlertKind::SlowToEnd.fits(&alert.labels) => {
+                AFTER_CLUSTER * 2 + lag(alert)
+            }
+            Self::ClusterRecovered => AFTER_CLUSTER + lag(alert),
             Self::RouterBack => AFTER_START,
             Self::NodeBack => NODE_AFTER_START,
             Self::ClusterSilent => HOSTS_ARE_DOWN,
         }
     }
+}
+
+/// How much later an alert can end than one whose rule is evaluated often.
+fn lag(alert: &TrackedAlert) -> Duration {
+    let seconds = alert.certainty().interval.unwrap_or_default();
+    let interval = Duration::from_secs(seconds.into()).min(LONGEST_INTERVAL);
+    interval.saturating_sub(SHORT_INTERVAL)
 }
 
 /// The end of a wait of minutes. An alert that ends before, as after a reboot, needs no message.

@@ -22,6 +22,8 @@ const MAX_WITHOUT_DATA: usize = 100;
 const MAX_ID: usize = 1024;
 /// The latest time of the next evaluation. By default an alert expires after four minutes.
 const NEXT_EVALUATION: Duration = Duration::from_secs(210);
+/// The seconds between two evaluations of a rule that is not urgent.
+const USUAL_INTERVAL: u16 = 60;
 /// The first second of the year 3000.
 const MAX_SECONDS: i64 = 32_503_680_000;
 
@@ -64,8 +66,12 @@ impl<'a> Evidence<'a> {
     }
 
     /// The shorter of its interval and a known one, in seconds. A busy Prometheus skips
-    /// evaluations, so only the shortest interval is the configured one.
+    /// evaluations, so only the shortest interval is the configured one. But an upgrade may have
+    /// given the rule of an open alert the usual interval.
     pub(crate) fn shortest_interval(&self, known: Option<u16>) -> Option<u16> {
+        if self.interval == Some(USUAL_INTERVAL) {
+            return self.interval;
+        }
         self.interval.into_iter().chain(known).min()
     }
 

@@ -402,3 +402,49 @@ fn a_stopped_target_is_named_with_its_last_failure() {
     }
     assert!(hold(&world, "Loose tank").text.contains("(Discord 503)"));
 }
+
+/// The alert as its rule has just seen it, with these further lines of evidence.
+fn evaluated(world: &World, alert: &Alert, lines: &str) -> Alert {
+    let now = world.now.secs();
+    let evidence = format!("fault {now} {now} {}{lines}", alert.fingerprint);
+    let mut alert = alert.clone();
+    alert.annotations.insert("evidence".to_owned(), evidence);
+    alert
+}
+
+#[test]
+fn an_alert_that_is_evaluated_seldom_has_longer_to_end_after_its_cause() {
+    for (cause, effect, lines, seconds) in [
+        ("Cause", "Effect", "", 90),
+        ("Cause", "Effect", "\ninterval 5", 90),
+        ("Cause", "Effect", "\ninterval 15", 90),
+        ("Cause", "Effect", "\ninterval 60", 135),
+        // Its Prometheus was suspended.
+        ("Cause", "Effect", "\ninterval 3600", 195),
+        ("Node", "KubePodNotReady", "\ninterval 60", 645),
+    ] {
+        let mut world = World::new(house());
+        let cause = fire(&mut world, cause, "critical", "tank");
+        let alert = evaluated(&world, &begins(&world, effect, "warning", "tank"), lines);
+        send(&mut world, &alert);
+        world.deliver_all(&discord());
+
+        send(world.wait(MINUTE), &healed(&cause));
+        let cured_at = world.now;
+        let waited = rings_at(&mut world, &format!("{effect} tank")).since(cured_at);
+        assert_eq!(waited.as_secs(), seconds, "{lines}");
+    }
+}
+
+#[test]
+fn an_open_alert_whose_rule_is_now_evaluated_once_a_minute_ends_with_its_next_evaluation() {
+    let mut world = World::new(house());
+    let alert = begins(&world, "Loose", "warning", "tank");
+    let before = evaluated(&world, &alert, "\ninterval 15");
+    send(&mut world, &before);
+    world.deliver_all(&discord());
+
+    let last = evaluated(world.wait(HOUR), &alert, "\ninterval 60");
+    send(world.wait(MINUTE), &over(&last));
+    assert_eq!(world.engine.firing_groups(), []);
+}
