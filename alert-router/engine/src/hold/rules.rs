@@ -91,13 +91,11 @@ fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
     if !alert.is_unknown() {
         until = alert.end_reported_at().map(|at| at.after(UNKNOWN_AFTER));
     }
-    // One of our rules has the proof in the webhook about its end.
-    if alert.is_lost() && !alert.is_grafanas_test() {
-        until = until.max(
-            alert
-                .doubt()
-                .map(|doubt| doubt.noticed_at.after(END_ARRIVES)),
-        );
+    // Only the API has missed it so far. One of our rules has the proof in the next webhook.
+    if alert.evidence_id().is_some() && alert.is_lost() && alert.was_dropped() {
+        until = alert
+            .doubt()
+            .map(|doubt| doubt.noticed_at.after(END_ARRIVES));
     }
 
     for_cause.max(until.map(|until| Hold::new(Reason::MayBeOver, until)))

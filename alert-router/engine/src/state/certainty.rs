@@ -46,7 +46,7 @@ pub(crate) struct Certainty {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) follows_end: bool,
     pub(crate) doubt: Option<Doubt>,
-    /// When Alertmanager dropped it, if it is lost.
+    /// When Alertmanager dropped it, if it is lost and no evidence says that it has expired.
     pub(crate) dropped_at: Option<Timestamp>,
     /// Its sender had no Watchdog alert then, so only its scrape target decides.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

@@ -2,6 +2,7 @@
 //! end.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
@@ -447,4 +448,32 @@ fn an_open_alert_whose_rule_is_now_evaluated_once_a_minute_ends_with_its_next_ev
     let last = evaluated(world.wait(HOUR), &alert, "\ninterval 60");
     send(world.wait(MINUTE), &over(&last));
     assert_eq!(world.engine.firing_groups(), []);
+}
+
+#[test]
+fn an_alert_waits_for_the_webhook_about_its_end_only_until_one_has_come() {
+    // Whether the API has missed it, and whether a webhook has said that it has expired.
+    for (is_missed, has_expired, seconds) in [(true, false, 80), (false, true, 0), (true, true, 0)]
+    {
+        let mut world = World::new(house());
+        let until = world.now.after(Duration::from_secs(5 * MINUTE));
+        let host = "odin".to_owned();
+        world.apply(&Event::Maintenance { host, until });
+        let alert = evaluated(&world, &begins(&world, "Loose", "critical", "tank"), "");
+        send(&mut world, &alert);
+
+        world.wait(5 * MINUTE - 10);
+        if is_missed {
+            let reported = world.engine.reported_alerts("am").into_iter();
+            world.apply(&Event::Gone {
+                source: "am".to_owned(),
+                alerts: reported.map(|alert| alert.key).collect(),
+            });
+        }
+        if has_expired {
+            send(&mut world, &over(&alert));
+        }
+        let waited = rings_at(&mut world, "Loose tank").since(until);
+        assert_eq!(waited.as_secs(), seconds, "{is_missed} {has_expired}");
+    }
 }

@@ -290,6 +290,8 @@ impl Reading<'_> {
             (Verdict::Ended(Ending::Recovered), _) => {}
             (Verdict::Ended(ending), _) => alert.certainty_mut().ending = ending,
             (Verdict::Lost, Some(evidence)) => {
+                // It has expired, so no webhook will prove an end.
+                alert.certainty_mut().dropped_at = None;
                 transitions.raise(alert, Reason::Lost, evidence.last_seen, at)
             }
             (Verdict::Lost, None) => {
