@@ -18,6 +18,15 @@ impl TrackedAlert {
         self.certainty.get_or_insert_default()
     }
 
+    /// Whether more is known of it than its status and how it ended.
+    pub(crate) fn was_followed(&self) -> bool {
+        let only_ending = Certainty {
+            ending: self.ending(),
+            ..Certainty::default()
+        };
+        *self.certainty() != only_ending
+    }
+
     /// The id in its evidence.
     pub(crate) fn evidence_id(&self) -> Option<&str> {
         self.certainty().id.as_deref()

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{DecisionKind, Kind, Outcome};
 
 use crate::support::*;
@@ -187,4 +188,18 @@ fn a_digest_says_how_old_its_texts_are() {
     let notification = world.deliver_next(&discord());
     let text = world.discord(&notification).embed.unwrap().description;
     assert!(text.contains("texts are up to 39 min old"), "{text}");
+}
+
+/// The router may have missed its return, as when it was full.
+#[test]
+fn an_end_without_a_proof_is_told_again_once_its_firing_is_forgotten() {
+    let mut world = World::new(policy());
+    let alert = critical("tank");
+    for (alert, wait) in [(alert.clone(), MINUTE), (over(&alert), 50 * HOUR)] {
+        world.receive(hook("a", &[alert])).deliver_all(&discord());
+        world.deliver_all(&mail());
+        world.wait(wait).apply(&Event::Clock);
+    }
+    world.receive(hook("a", &[over(&alert)]));
+    assert_eq!(world.deliver_all(&discord()), [Kind::ResolvedLate]);
 }

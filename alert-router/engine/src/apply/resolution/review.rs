@@ -141,7 +141,7 @@ impl State {
             .iter()
             .filter(|alert| !alert.firing && keys.contains(&alert.key));
         let is_unsent = is_inferred || group.suppression.is_some();
-        for alert in ended.filter(|alert| alert.certainty.is_some() || is_unsent) {
+        for alert in ended.filter(|alert| alert.was_followed() || is_unsent) {
             sender.ended.record(alert, is_unsent);
         }
     }
