@@ -52,6 +52,8 @@ pub enum AlertKind {
     SlowToEnd,
     /// No planned work explains it.
     NeverPlanned,
+    /// It tells for some minutes of an event, such as a reboot, that is part of most planned work.
+    OftenPlanned,
     /// It only serves the inhibit rules of an Alertmanager.
     ForNobody,
     /// The button *Test* of Grafana sends it.

@@ -168,7 +168,8 @@ impl State {
     /// Until when a person works on the backup, website or other thing that an alert is about. The
     /// whole name counts, so that the host `wiki` is not the website `wiki.example.org`.
     fn maintenance_of_thing(&self, alert: &TrackedAlert, at: Timestamp) -> Option<Timestamp> {
-        let names = nodes::other_names(&alert.labels);
+        let mut names = nodes::other_names(&alert.labels);
+        names.extend(nodes::first_word(alert).map(str::to_owned));
         let is_named = |name: &str| names.iter().any(|one| one.eq_ignore_ascii_case(name));
         let named = self.maintenance.iter().filter(|(name, _)| is_named(name));
         named.map(|(_, until)| *until).max().filter(|end| *end > at)

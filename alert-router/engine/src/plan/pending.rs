@@ -246,7 +246,7 @@ fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> 
 }
 
 /// The group was resolved before anything was sent about it. What ends during a maintenance is part
-/// of the work, and so is an info that only outlasts it.
+/// of the work, and so is the info about a reboot that only outlasts it.
 fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> Option<Pending> {
     let ends = group.alerts.iter().map(TrackedAlert::end_reported_at);
     let ended_at = ends.max().flatten().or(group.closed_at);

@@ -16,6 +16,7 @@ use crate::partner_news::End;
 use crate::policy::{PARTNER_DOWN, Policy, QuietHours, Severity};
 use crate::reaction::WatchedMessage;
 use crate::time::Timestamp;
+use crate::traits::AlertKind;
 use crate::webhook::{Labels, Webhook};
 
 /// What a group takes besides its texts, alerts and history.
@@ -254,12 +255,13 @@ impl Group {
             .collect()
     }
 
-    /// Whether it is an info that has outlasted a maintenance, and has ended since.
+    /// Whether it is an info about planned work that has outlasted its maintenance, and has ended.
     pub(crate) fn was_work(&self, alert: &TrackedAlert) -> bool {
         let fired_at = |time| alert.received_at < time && time <= alert.changed_at;
         alert.severity == Severity::Info
             && !alert.firing
             && self.maintenance_until.is_some_and(fired_at)
+            && AlertKind::OftenPlanned.fits(&alert.labels)
     }
 
     /// Records that an alert began to fire or ended.

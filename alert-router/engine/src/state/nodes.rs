@@ -70,6 +70,13 @@ pub(crate) fn other_names(labels: &PackedLabels) -> Vec<String> {
     }
 }
 
+/// The word with which the message about an alert without a host begins. No label has the `home` of
+/// `home: no internet`.
+pub(crate) fn first_word(alert: &TrackedAlert) -> Option<&str> {
+    let (word, _) = alert.annotations.get("summary")?.split_once(": ")?;
+    of(alert).is_empty().then_some(word)
+}
+
 /// `wiki.example.org` for `wiki.example.org:8443/status`, and that name itself.
 fn with_server(name: &str) -> Vec<String> {
     let server = without_port(name.split(['/', '?']).next().unwrap_or(name));

@@ -186,21 +186,22 @@ fn what_is_over_when_the_work_ends_is_never_sent() {
 }
 
 #[test]
-fn an_info_that_began_in_it_is_told_only_if_it_still_fires() {
+fn a_reboot_that_began_in_it_is_told_only_if_its_info_still_fires() {
     // The minutes at which each info begins and ends. The maintenance ends at 30.
-    for (times, digests) in [
-        (&[(25, 35)][..], 0),
-        (&[(5, 15), (25, 35)], 0),
-        (&[(25, 200)], 1),
-        (&[(31, 41)], 1),
-        (&[(25, 35), (45, 55)], 1),
+    for (name, times, digests) in [
+        ("HostRebooted", &[(25, 35)][..], 0),
+        ("HostRebooted", &[(5, 15), (25, 35)], 0),
+        ("HostRebooted", &[(25, 200)], 1),
+        ("HostRebooted", &[(31, 41)], 1),
+        ("HostRebooted", &[(25, 35), (45, 55)], 1),
+        ("PiUnderVoltageSinceBoot", &[(25, 35)], 1),
     ] {
         let mut world = World::new(policy());
         maintain(&mut world, "odin", 30);
         let mut told = Vec::new();
         for minute in 0..300 {
             for (begin, end) in times {
-                let info = alert("Rebooted", "info", "", begin * 60);
+                let info = alert(name, "info", "", begin * 60);
                 if minute == *begin {
                     world.receive(hook("a", &[info]));
                 } else if minute == *end {
@@ -211,7 +212,7 @@ fn an_info_that_began_in_it_is_told_only_if_it_still_fires() {
             world.wait(MINUTE);
         }
         told.retain(|kind| *kind == Kind::Digest(Digest::Infos));
-        assert_eq!(told.len(), digests, "{times:?}");
+        assert_eq!(told.len(), digests, "{name} {times:?}");
     }
 }
 
@@ -339,5 +340,29 @@ fn it_holds_the_thing_with_which_a_message_begins_and_no_other() {
         ("home", lost_quorum, false),
     ] {
         assert_eq!(holds(name, labels), is_held, "{name} {labels:?}");
+    }
+}
+
+#[test]
+fn it_holds_an_alert_without_a_host_by_the_first_word_of_its_message() {
+    let internet = "home: no internet, nothing outside of the house answers";
+    for (name, pairs, summary, is_held) in [
+        ("Home", &[][..], internet, true),
+        ("home", &[("cluster", "attic")], internet, true),
+        ("odin", &[], internet, false),
+        ("home", &[], "home and garden: no internet", false),
+        ("home", &[("instance", "odin")], internet, false),
+    ] {
+        let mut world = World::new(policy());
+        maintain(&mut world, name, 30);
+        let mut alert = Alert {
+            labels: labels(&[("alertname", "InternetDown"), ("severity", "warning")]),
+            annotations: labels(&[("summary", summary)]),
+            ..warning("tank")
+        };
+        alert.labels.extend(labels(pairs));
+        world.receive(hook("g", &[alert]));
+        let sent = world.deliver_all(&discord());
+        assert_eq!(sent.is_empty(), is_held, "{name} {pairs:?} {summary}");
     }
 }

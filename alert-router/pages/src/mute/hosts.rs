@@ -15,6 +15,8 @@ use crate::wall::tiles::Kind;
 
 /// How alike two names must be for one to be suggested, from 0 to 1.
 const MIN_SIMILARITY: f64 = 0.7;
+/// The first word of the messages about the gateway, the internet and DNS.
+const NETWORK: &str = "home";
 
 /// The names that a maintenance can have.
 #[derive(Clone, Debug, Default)]
@@ -40,12 +42,12 @@ impl Hosts {
                 }
             }
             for (kind, name, _) in &details.supply.subjects {
-                let label = match kind {
-                    verdicts::Kind::Network => continue,
-                    verdicts::Kind::Ups => "ups",
-                    _ => "target",
+                let (label, name) = match kind {
+                    verdicts::Kind::Network => ("name", NETWORK),
+                    verdicts::Kind::Ups => ("ups", name.as_str()),
+                    _ => ("target", name.as_str()),
                 };
-                known.add(&Labels::from([(label.to_owned(), name.clone())]));
+                known.add(&Labels::from([(label.to_owned(), name.to_owned())]));
             }
             for alert in &details.alerts {
                 known.add(&alert.labels);
