@@ -1,14 +1,14 @@
 //! What the parts of the running router share.
 
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::time::Duration;
 
 use gjallarhorn_engine::{
     Draft, Engine, Next, Notification, PartnerView, SenderStatus, TargetName, TargetStatus,
 };
 use gjallarhorn_service::lock;
-use tokio::sync::watch;
+use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
 
 use crate::clock::Clock;
@@ -21,6 +21,8 @@ use crate::targets::preview::messages::Messages;
 /// How old the last question to the partner may be when a notification is sent. A router that was
 /// frozen for longer asks first, because the partner may have taken over.
 const FRESH: Duration = Duration::from_secs(15);
+/// How long a person waits for a comparison with Alertmanager.
+const COMPARISON_WAIT: Duration = Duration::from_secs(2);
 
 /// Shared by the webhook endpoint, the workers, the pages and the event loop. Only the event loop
 /// changes the engine.
@@ -52,6 +54,9 @@ pub struct Shared {
     changes: AtomicU64,
     /// Locked before the engine.
     partner: Mutex<PartnerSight>,
+    /// Asks for a comparison with Alertmanager, if there is one. The value is dropped when that is
+    /// done.
+    pub(crate) comparisons: OnceLock<mpsc::Sender<oneshot::Sender<()>>>,
 }
 
 /// What is seen of the partner.
@@ -115,7 +120,24 @@ impl Shared {
             rate_limits: Mutex::default(),
             changes,
             partner,
+            comparisons: OnceLock::new(),
         })
+    }
+
+    /// Finds out now which alerts Alertmanager no longer has. It reports an end up to a minute
+    /// later.
+    pub async fn compare_with_alertmanager(&self) {
+        let Some(comparisons) = self.comparisons.get() else {
+            return;
+        };
+        let (request, done) = oneshot::channel();
+        let compared = async {
+            let _ = comparisons.send(request).await;
+            let _ = done.await;
+            // What was found must be earlier than the next event, and the clock has milliseconds.
+            tokio::time::sleep(Duration::from_millis(1)).await;
+        };
+        let _ = tokio::time::timeout(COMPARISON_WAIT, compared).await;
     }
 
     /// What is seen of the partner.

@@ -28,10 +28,12 @@ pub mod wall;
 mod weekly;
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use gjallarhorn_daemon::access::Access;
-use gjallarhorn_daemon::event_loop::EventSender;
+use gjallarhorn_daemon::event_loop::{EventSender, SubmitError};
 use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::Answer;
 
 use frame::{frame, with_policy};
@@ -39,6 +41,9 @@ use mute::hosts::Hosts;
 use wall::prometheus::Prometheus;
 
 pub use site::make;
+
+/// A shorter maintenance may end before the next regular comparison with Alertmanager.
+const SHORT_MAINTENANCE: Duration = Duration::from_secs(90);
 
 /// What the pages and commands need that mute alerts.
 #[derive(Debug)]
@@ -54,6 +59,16 @@ pub(crate) struct Controls {
 }
 
 impl Controls {
+    /// Begins or changes a maintenance; no time ends it.
+    pub(crate) async fn maintain(&self, host: String, time: Duration) -> Result<(), SubmitError> {
+        // What has just ended must not ring when it is released.
+        if time < SHORT_MAINTENANCE {
+            self.shared.compare_with_alertmanager().await;
+        }
+        let until = self.shared.clock.now().after(time);
+        self.events.apply(Event::Maintenance { host, until }).await
+    }
+
     /// The hosts that are known.
     pub(crate) async fn hosts(&self) -> Hosts {
         Hosts::known(&self.shared, self.prometheus.as_ref().as_ref()).await

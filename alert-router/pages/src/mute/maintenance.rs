@@ -10,7 +10,6 @@ use std::time::Duration;
 use askama::Template;
 use gjallarhorn_daemon::access::redirect;
 use gjallarhorn_engine::Timestamp;
-use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::address::encoded_path;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use gjallarhorn_text::duration::exact;
@@ -60,16 +59,8 @@ async fn run(controls: Arc<Controls>, request: Request) -> Answer {
     else {
         return expired(head);
     };
-    let until = controls
-        .shared
-        .clock
-        .now()
-        .after(Duration::from_secs(minutes * 60));
-    match controls
-        .events
-        .apply(Event::Maintenance { host, until })
-        .await
-    {
+    let time = Duration::from_secs(minutes * 60);
+    match controls.maintain(host, time).await {
         // The page that follows shows it.
         Ok(()) => redirect(if is_from_wall(head) { "/wall" } else { PATH }),
         Err(error) => answer(503, &Notice::new(&error.to_string(), "")),

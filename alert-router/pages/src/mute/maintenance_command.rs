@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use gjallarhorn_daemon::control::MAINTENANCE_PATH;
 use gjallarhorn_daemon::text::first_names;
-use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::http::{Answer, Head, Route};
 use gjallarhorn_text::host::is_same;
@@ -55,12 +54,7 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
         let names = engine.maintenance(now).map(|(name, _)| name.to_owned());
         names.collect()
     };
-    let until = now.after(time);
-    let event = Event::Maintenance {
-        host: host.clone(),
-        until,
-    };
-    match controls.events.apply(event).await {
+    match controls.maintain(host.clone(), time).await {
         Ok(()) if time.is_zero() => Answer::text(200, ended(&host, &standing)),
         Ok(()) => Answer::text(
             200,

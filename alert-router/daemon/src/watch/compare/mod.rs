@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{Engine, Timestamp, Why};
+use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tracing::{info, warn};
@@ -39,11 +40,15 @@ pub(crate) fn start(
     endpoint: Arc<WebhookEndpoint>,
     tasks: &mut JoinSet<()>,
 ) {
+    let (requests, mut requested) = mpsc::channel(1);
+    let _ = endpoint.shared.comparisons.set(requests);
+
     tasks.spawn(async move {
         let (mut comparison, mut failed) = (Comparison::default(), false);
         loop {
             let pause = pause(&endpoint.shared.engine(), endpoint.shared.clock.now());
-            tokio::time::sleep(pause).await;
+            // Whoever has asked waits until this is dropped.
+            let _request = tokio::time::timeout(pause, requested.recv()).await;
             match alertmanagers.ask().await {
                 Ok(mut answer) => {
                     failed = false;
