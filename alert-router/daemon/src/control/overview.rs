@@ -6,7 +6,7 @@ use schemars::generate::SchemaSettings;
 use serde::{Deserialize, Serialize};
 
 use super::house::{House, Verdict};
-use crate::time::rfc3339;
+use crate::time::{ago, rfc3339};
 
 /// The path.
 pub const PATH: &str = "/v1/status";
@@ -138,5 +138,16 @@ impl Hold {
             until: held.until.map(|until| rfc3339(until.0)),
             text: held.text.clone(),
         }
+    }
+
+    /// `, in 4 h` for the quiet hours, which shows a wrong time zone.
+    #[must_use]
+    pub fn time_left(&self) -> Option<String> {
+        if self.why != "quiet_hours" {
+            return None;
+        }
+        let until: jiff::Timestamp = self.until.as_ref()?.parse().ok()?;
+        let left = until.duration_since(jiff::Timestamp::now());
+        Some(format!(", in {}", ago(left.try_into().ok()?)))
     }
 }

@@ -19,7 +19,7 @@ use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::secrets::Secrets;
 use gjallarhorn_daemon::shared::{JournalState, Shared};
 use gjallarhorn_daemon::time::ago;
-use gjallarhorn_engine::{FiringGroup, TargetName, TargetStatus, Timestamp};
+use gjallarhorn_engine::{FiringGroup, TargetName, TargetStatus, Timestamp, Why};
 use gjallarhorn_service::http::Route;
 
 use crate::Controls;
@@ -126,9 +126,14 @@ fn page(shared: &Shared, muted: Listing, house: &House, hosts: &[Host]) -> Strin
 
 /// `12 min`, and what holds its message.
 fn age_and_hold(group: &FiringGroup, now: &Timestamp) -> String {
-    match &group.hold {
-        Some(hold) => format!("{}, {}", ago(now.since(group.since)), hold.text),
-        None => facts_about(group, now),
+    let Some(hold) = &group.hold else {
+        return facts_about(group, now);
+    };
+    let text = format!("{}, {}", ago(now.since(group.since)), hold.text);
+    match (hold.why, hold.until) {
+        // The time that is left shows a wrong time zone.
+        (Why::QuietHours, Some(until)) => format!("{text}, in {}", ago(until.since(*now))),
+        _ => text,
     }
 }
 

@@ -106,7 +106,7 @@ fn text(overview: &Overview) -> String {
 /// What holds its message, after a comma.
 fn held(open: &Open) -> String {
     match &open.hold {
-        Some(hold) => format!(", {}", hold.text),
+        Some(hold) => format!(", {}{}", hold.text, hold.time_left().unwrap_or_default()),
         None if open.muted => ", muted".to_owned(),
         None => String::new(),
     }
