@@ -382,7 +382,8 @@ groups:
         tile: "{target} is down"
         router:
           explained_by:
-            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], lingers: true}
+            # One that was down before the power cut has a fault of its own.
+            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], same_start: true}
             - {alerts: [GatewayDown, InternetDown, DnsDown], same: [instance], lingers: true}
         labels:
           severity: warning

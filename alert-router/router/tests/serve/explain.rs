@@ -37,15 +37,22 @@ fn agree(router: &Router, words: &[&str], why: &str) -> Result<(), String> {
     } else {
         text
     };
+    let (in_status, on_page) = match why {
+        "quiet_hours" => (", in ", ", in "),
+        _ => (")\n", "</small>"),
+    };
     let explained = router.command(&[&["explain"], words].concat()).1;
     for (answer, part) in [
-        (router.command(&["status"]).1, format!(" ago, {text})\n")),
+        (
+            router.command(&["status"]).1,
+            format!(" ago, {text}{in_status}"),
+        ),
         (explained, format!("  Held now: {text}.\n")),
         (
             page(&format!("/alert/{id}/1")),
             format!("Held now: {text}."),
         ),
-        (page("/"), format!(", {listed}</small>")),
+        (page("/"), format!(", {listed}{on_page}")),
     ] {
         if !answer.contains(&part) {
             return Err(format!("{answer}, which lacks {part}"));
@@ -55,7 +62,7 @@ fn agree(router: &Router, words: &[&str], why: &str) -> Result<(), String> {
 }
 
 /// The configuration of a target whose server closes each connection without an answer.
-fn failing_phone(folder: &Path) -> String {
+pub(super) fn failing_phone(folder: &Path) -> String {
     let server = TcpListener::bind("127.0.0.1:0").expect("binds");
     let url = format!("http://{}/alerts", server.local_addr().expect("an address"));
     std::thread::spawn(move || server.incoming().for_each(drop));
@@ -123,6 +130,21 @@ fn so_are_a_maintenance_a_cause_and_the_wait_for_one() {
     send(&router, "PoolWorn", "critical", "tank", "firing", 10);
     all_say(&router, &["odin", "tank"], "maintenance");
     assert_eq!(router.ask("GET", "/v1/explain?what=odin", "").0, 401);
+}
+
+#[test]
+fn a_power_cut_explains_no_website_that_was_down_before() {
+    let router = Router::with_token("");
+    send(&router, "WebsiteDown", "warning", "before", "firing", 0);
+    send(&router, "MainsLost", "critical", "rack", "firing", 15);
+    send(&router, "WebsiteDown", "warning", "after", "firing", 25);
+
+    all_say(&router, &["after"], "explained");
+    let (_, explained) = router.command(&["explain", "before"]);
+    assert!(
+        explained.contains("WebsiteDown") && !explained.contains("MainsLost"),
+        "{explained}"
+    );
 }
 
 #[test]

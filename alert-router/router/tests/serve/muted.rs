@@ -275,3 +275,34 @@ fn a_ups_on_another_host_and_a_url_have_a_maintenance_and_its_undo() {
         "There is no maintenance of wiki.lan/a%20b. Under maintenance: rack.\n"
     );
 }
+
+#[test]
+fn the_end_of_a_maintenance_does_not_release_what_has_just_ended() {
+    let now = jiff::Timestamp::now().as_second();
+    let mut cut = alert("cut", "critical");
+    cut["annotations"]["evidence"] = json!(format!("fault {now} {now} cut"));
+    let mut watchdog = alert("watchdog", "none");
+    watchdog["labels"] = json!({"alertname": "Watchdog"});
+
+    // Alertmanager still has the other alert, and waits for its `group_interval`.
+    let mut listed = [watchdog, alert("tank", "info")];
+    for alert in &mut listed {
+        alert["status"] = json!({"state": "active", "silencedBy": [], "mutedBy": []});
+    }
+    let address = scrapes::serving(move |head| match head.contains("/alerts/groups") {
+        true => json!([{"receiver": {"name": "gjallarhorn"}, "alerts": listed}]),
+        false => json!([]),
+    });
+    let folder = tempfile::tempdir().expect("a folder");
+    let phone = explain::failing_phone(folder.path());
+    let house = House {
+        router: Router::with_token(&format!("alertmanagers: ['{address}']\n{phone}")),
+        had: Arc::default(),
+    };
+
+    house.router.command(&["maintenance", "odin", "1h"]);
+    house.post(&[cut, alert("tank", "info")]);
+    house.router.command(&["maintenance", "odin", "0s"]);
+    let (_, explained) = house.router.command(&["explain", "odin"]);
+    assert!(explained.contains("it may be over"), "{explained}");
+}
