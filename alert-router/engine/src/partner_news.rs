@@ -41,7 +41,7 @@ pub(crate) struct MaintenanceOrder {
 }
 
 /// What a person last said about working on a group.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Acknowledgement {
     /// Of two, the one with the higher version counts.
     pub(crate) version: i64,

@@ -17,17 +17,18 @@ impl State {
         id: &GroupId,
         since: Option<Timestamp>,
     ) {
-        let is_news =
-            |group: &Group| group.open && (since.is_some() || group.acknowledged_at.is_some());
+        let is_news = |group: &Group| {
+            group.open && (since.is_some() || group.acknowledgement.since.is_some())
+        };
         if !self.groups.get(id).is_some_and(is_news) {
             return;
         }
         self.update_group(context.policy, id, |group| {
-            group.acknowledged_at = since;
+            let said = &mut group.acknowledgement;
+            said.since = since;
             // A partner must learn of the change.
             if context.policy.is_pair() {
-                group.acknowledgement_version =
-                    next_version(group.acknowledgement_version, context.at);
+                said.version = next_version(said.version, context.at);
             }
         });
         self.record_acknowledgement(context, id, since);

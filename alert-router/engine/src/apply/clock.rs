@@ -262,7 +262,7 @@ impl Group {
             &mut self.end_waits_until,
             &mut self.reminded_at,
             &mut self.maintenance_until,
-            &mut self.acknowledged_at,
+            &mut self.acknowledgement.since,
         ];
         optional
             .into_iter()

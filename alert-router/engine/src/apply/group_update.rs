@@ -155,7 +155,7 @@ impl GroupUpdate<'_, '_> {
         group.dropped_timeline_entries = 0;
         group.peak_severity = Severity::Info;
         group.reminded_at = None;
-        group.acknowledged_at = None;
+        group.acknowledgement.since = None;
         group.suppression = None;
         group.stop_watching();
         group.subject.clear();

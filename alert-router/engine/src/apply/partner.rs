@@ -170,10 +170,10 @@ impl State {
     ) {
         let mut has_changed = false;
         self.update_group(context.policy, id, |group| {
-            has_changed = group.is_acknowledged() != theirs.since.is_some();
+            has_changed = group.acknowledged_at().is_some() != theirs.since.is_some();
             let newest = group.firing().map(|alert| alert.changed_at).max();
-            group.acknowledged_at = theirs.since.map(|since| since.max(newest.unwrap_or(since)));
-            group.acknowledgement_version = theirs.version;
+            let since = theirs.since.map(|since| since.max(newest.unwrap_or(since)));
+            group.acknowledgement = Acknowledgement { since, ..theirs };
         });
         if has_changed {
             self.record_acknowledgement(context, id, theirs.since);

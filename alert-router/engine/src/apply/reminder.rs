@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::event::Suppression;
+use crate::hold;
 use crate::hold::rules::{self, ACKNOWLEDGED};
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
@@ -29,7 +30,8 @@ impl Group {
     ) {
         let at = context.at;
         let policy = context.policy;
-        self.acknowledged_at
+        self.acknowledgement
+            .since
             .take_if(|since| at.since(*since) >= ACKNOWLEDGED);
         self.expire_mutes(at);
         let is_dropped = |alert: &TrackedAlert| {
@@ -68,12 +70,7 @@ impl Group {
     pub(super) fn next_reminder_at(&self, policy: &Policy) -> Option<Timestamp> {
         let due = self.last_message_at()?.after(self.interval(policy));
         // "I'm on it" postpones the reminder, unless another alert has begun since.
-        if self.is_acknowledged()
-            && let Some(since) = self.acknowledged_at
-        {
-            return Some(due.max(since.after(ACKNOWLEDGED)));
-        }
-        Some(due)
+        Some(due.max(hold::end(rules::of_acknowledgement(self).as_ref())))
     }
 
     /// Whether a person needs no reminder.

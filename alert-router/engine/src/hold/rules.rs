@@ -192,17 +192,13 @@ pub(crate) fn of_reminders(group: &Group, at: Timestamp, policy: &Policy) -> Opt
         of_mute(alert, group).max(keeps_returning)
     });
 
-    let mut hold = of_alerts.min().flatten();
+    of_alerts.min().flatten().max(of_acknowledgement(group))
+}
 
-    if group.is_acknowledged()
-        && let Some(since) = group.acknowledged_at
-    {
-        hold = hold.max(Some(Hold::new(
-            Reason::Acknowledged,
-            since.after(ACKNOWLEDGED),
-        )));
-    }
-    hold
+/// What holds the reminders while a person works on a group. That may be over.
+pub(crate) fn of_acknowledgement(group: &Group) -> Option<Hold> {
+    let until = group.acknowledged_at()?.after(ACKNOWLEDGED);
+    Some(Hold::new(Reason::Acknowledged, until))
 }
 
 pub(super) fn of_mute(alert: &TrackedAlert, group: &Group) -> Option<Hold> {

@@ -1,5 +1,5 @@
 //! Reads the checkpoints of format 4. They have the end of each wait, where the state now has what
-//! has happened. All else has its present form.
+//! has happened, and some fields of a group that are one now. All else has its present form.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -8,6 +8,7 @@ use serde::Deserialize;
 
 use crate::hold::rules::LATE_COPY_ENDS;
 use crate::names::{AlertRef, GroupId};
+use crate::partner_news::Acknowledgement;
 use crate::policy::Policy;
 use crate::state::waiting::{Cause, Returned, Wait};
 use crate::state::{State, TrackedAlert};
@@ -28,6 +29,9 @@ struct OldState {
 #[derive(Deserialize)]
 struct OldGroup {
     alerts: Vec<OldAlert>,
+    acknowledged_at: Option<Timestamp>,
+    #[serde(default)]
+    acknowledgement_version: i64,
 }
 
 #[derive(Default, Deserialize)]
@@ -50,16 +54,17 @@ enum Inhibition {
     Over(Timestamp),
 }
 
-/// Adds the waits to the state that was read from the same bytes. Each ends when it would have.
-pub(crate) fn add_waits(
-    state: &mut State,
-    bytes: &[u8],
-    policy: &Policy,
-) -> serde_json::Result<()> {
+/// Adds these to the state that was read from the same bytes. Each wait ends when it would have.
+pub(crate) fn complete(state: &mut State, bytes: &[u8], policy: &Policy) -> serde_json::Result<()> {
     let Checkpoint { state: old } = serde_json::from_slice(bytes)?;
     let started_at = state.started_at;
 
     for (group, old) in state.groups.values_mut().zip(old.groups.into_values()) {
+        group.acknowledgement = Acknowledgement {
+            version: old.acknowledgement_version,
+            since: old.acknowledged_at,
+        };
+
         let interval = group.warning_interval(policy);
         let is_own = group.is_own();
         for (alert, old) in group.alerts.iter_mut().zip(old.alerts) {

@@ -1,7 +1,7 @@
 //! Reads what earlier releases have stored in their journals. No other module knows those forms.
 //!
 //! `format_1` reads the checkpoints of the first release, and `format_1_events` applies its events.
-//! `format_4` reads the waits in the checkpoints up to 0.6.0.
+//! `format_4` reads what has changed in the checkpoints up to 0.6.0.
 //! `events` reads the events that 0.3.0 wrote in another form. The switches here make the engine
 //! decide as an earlier release did, while the events of that release are replayed.
 

@@ -71,7 +71,7 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
 fn acknowledgement(group: &Group, known: &KnownGroup) -> Option<Acknowledgement> {
     let theirs = known
         .acknowledgement
-        .filter(|theirs| theirs.version > group.acknowledgement_version)?;
+        .filter(|theirs| theirs.version > group.acknowledgement.version)?;
     let was_seen = group.firing().all(|alert| {
         let began_before = theirs.since.is_none_or(|since| alert.started_at() <= since);
         // A disk that the partner has found first would end it here, so it waits for that disk.

@@ -209,16 +209,12 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
 
 /// What a person last said about working on a group; `None` if nobody has said anything.
 fn acknowledgement(group: &Group) -> Option<Acknowledgement> {
-    let version = group.acknowledgement_version;
+    let version = group.acknowledgement.version;
     if version <= 0 {
         return None;
     }
     // It no longer holds once another alert has begun.
-    let since = if group.is_acknowledged() {
-        group.acknowledged_at
-    } else {
-        None
-    };
+    let since = group.acknowledged_at();
     Some(Acknowledgement { version, since })
 }
 

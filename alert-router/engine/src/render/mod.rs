@@ -201,7 +201,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 runbook_url: alert.and_then(|alert| links::runbook_url(alert, policy)),
                 maintenance_until: group.maintenance_until,
                 episode: group.episode,
-                acknowledged: group.is_acknowledged(),
+                acknowledged: group.acknowledged_at().is_some(),
                 suppression: group
                     .muted_until()
                     .map(Suppression::Silenced)

@@ -7,7 +7,6 @@ use std::time::Duration;
 use super::line;
 use crate::describe;
 use crate::event::Suppression;
-use crate::hold::rules::ACKNOWLEDGED;
 use crate::hold::{self, Why};
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
@@ -149,11 +148,8 @@ fn reactions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<(Reaction, S
         reactions.push((Reaction::Silence, format!("{what} until {}", time(until))));
     }
 
-    if let Some(until) = group.acknowledged_at.map(|since| since.after(ACKNOWLEDGED))
-        && group.open
-        && group.is_acknowledged()
-        && until > now
-    {
+    let until = hold::end(hold::rules::of_acknowledgement(group).as_ref());
+    if group.open && until > now {
         let why = format!("somebody is on it until {}", time(until));
         reactions.push((Reaction::Acknowledge, why));
     }

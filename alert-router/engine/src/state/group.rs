@@ -12,7 +12,7 @@ use crate::episode::Period;
 use crate::event::Suppression;
 use crate::labels::packed::packed_bytes;
 use crate::names::{AlertKey, DeliveryId, TargetName};
-use crate::partner_news::End;
+use crate::partner_news::{Acknowledgement, End};
 use crate::policy::{PARTNER_DOWN, Policy, QuietHours, Severity};
 use crate::reaction::WatchedMessage;
 use crate::time::Timestamp;
@@ -82,12 +82,9 @@ pub(crate) struct Group {
     pub(crate) quiet_hours: Option<QuietHours>,
     /// Until when a person works on the host that all its alerts are about.
     pub(crate) maintenance_until: Option<Timestamp>,
-    /// When a person last said that they work on the alerts.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) acknowledged_at: Option<Timestamp>,
-    /// Rises when a person says that, or takes it back. Only with a partner.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    pub(crate) acknowledgement_version: i64,
+    /// What a person last said about working on the alerts. It has a version only with a partner.
+    #[serde(default)]
+    pub(crate) acknowledgement: Acknowledgement,
     /// Its messages whose reactions are read, the newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) watched: Vec<WatchedMessage>,
@@ -127,10 +124,6 @@ pub(crate) struct Group {
     /// Firings of the last day.
     #[serde(flatten)]
     pub(crate) history: History,
-}
-
-fn is_zero(number: &i64) -> bool {
-    *number == 0
 }
 
 /// A message about a critical alert that a target has refused.
@@ -287,10 +280,11 @@ impl Group {
         }
     }
 
-    /// Whether a person works on all alerts that fire: none of them began later.
-    pub(crate) fn is_acknowledged(&self) -> bool {
-        self.acknowledged_at
-            .is_some_and(|at| self.firing().all(|alert| alert.changed_at <= at))
+    /// Since when a person works on all alerts that fire: none of them began later.
+    pub(crate) fn acknowledged_at(&self) -> Option<Timestamp> {
+        let since = self.acknowledgement.since?;
+        let covers_all = self.firing().all(|alert| alert.changed_at <= since);
+        covers_all.then_some(since)
     }
 
     /// Whether Alertmanager still holds its alerts back at a time, as far as is known.

@@ -405,7 +405,7 @@ impl State {
         }
         let StateOnly { mut state } = serde_json::from_slice(bytes)?;
         if version == format_4::VERSION {
-            format_4::add_waits(&mut state, bytes, policy)?;
+            format_4::complete(&mut state, bytes, policy)?;
         }
         Ok(state)
     }

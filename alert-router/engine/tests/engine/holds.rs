@@ -248,6 +248,21 @@ fn the_waits_and_mutes_of_the_last_release_end_when_they_would_have() {
 }
 
 #[test]
+fn a_person_who_was_on_it_in_the_last_release_still_is() {
+    let mut old: serde_json::Value = serde_json::from_slice(CHECKPOINT_4).unwrap();
+    let now = with_every_wait().now;
+    for group in old["state"]["groups"].as_object_mut().unwrap().values_mut() {
+        group["acknowledged_at"] = now.0.into();
+        group["acknowledgement_version"] = 7777.into();
+    }
+
+    let engine = Engine::restore(house(), old.to_string().as_bytes()).unwrap();
+    assert!(groups(&engine).values().all(|group| group.acknowledged));
+    let stored = String::from_utf8(engine.checkpoint()).unwrap();
+    assert!(stored.contains(r#""version":7777"#));
+}
+
+#[test]
 fn the_ledger_has_each_change_of_the_reason_once() {
     let quiet_hours = QuietHours {
         from: 3 * 3600,
