@@ -135,7 +135,7 @@ impl State {
             let mut until = None;
             if may_be_planned {
                 let of_hosts = self.maintenance_of_hosts(alert, at);
-                until = of_hosts.max(self.maintenance_of_thing(alert, at));
+                until = of_hosts.max(self.maintenance_of_thing(group, alert, at));
             }
             of_alerts.push(or_ended(until, alert.maintenance_until));
 
@@ -167,9 +167,16 @@ impl State {
 
     /// Until when a person works on the backup, website or other thing that an alert is about. The
     /// whole name counts, so that the host `wiki` is not the website `wiki.example.org`.
-    fn maintenance_of_thing(&self, alert: &TrackedAlert, at: Timestamp) -> Option<Timestamp> {
+    fn maintenance_of_thing(
+        &self,
+        group: &Group,
+        alert: &TrackedAlert,
+        at: Timestamp,
+    ) -> Option<Timestamp> {
         let mut names = nodes::other_names(&alert.labels);
-        names.extend(nodes::first_word(alert).map(str::to_owned));
+        if !group.is_own() {
+            names.extend(nodes::first_word(alert).map(str::to_owned));
+        }
         let is_named = |name: &str| names.iter().any(|one| one.eq_ignore_ascii_case(name));
         let named = self.maintenance.iter().filter(|(name, _)| is_named(name));
         named.map(|(_, until)| *until).max().filter(|end| *end > at)

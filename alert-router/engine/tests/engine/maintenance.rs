@@ -366,3 +366,15 @@ fn it_holds_an_alert_without_a_host_by_the_first_word_of_its_message() {
         assert_eq!(sent.is_empty(), is_held, "{name} {pairs:?} {summary}");
     }
 }
+
+#[test]
+fn it_does_not_cover_its_own_notice() {
+    let mut world = World::new(policy());
+    for minutes in [30, 0] {
+        let until = world.now.after(Duration::from_secs(minutes * MINUTE));
+        let host = "odin".to_owned();
+        world.apply(&Event::Maintenance { host, until });
+        world.wait(MINUTE);
+    }
+    assert_eq!(world.deliver_all(&discord()), [Kind::ResolvedLate]);
+}
