@@ -156,7 +156,7 @@ impl Group {
 
     /// Adds the facts of its episode to the last decision, if they may have changed.
     pub(crate) fn record_episode(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let has_just_ended = self.closed_at == Some(context.at) && self.last_ending.is_none();
+        let has_just_ended = self.closed_at == Some(context.at) && self.last_end.is_none();
         if self.revision == self.period.recorded_revision || !(self.open || has_just_ended) {
             return;
         }

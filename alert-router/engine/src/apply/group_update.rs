@@ -128,7 +128,7 @@ impl GroupUpdate<'_, '_> {
         group.begin_period(self.context.at);
         group.open = true;
         group.stale = false;
-        group.last_ending = None;
+        group.last_end = None;
         // An episode also continues if a target was not sent all of it.
         if group.episode > 0 && (!is_finished || all_held) {
             if !all_quiet {

@@ -42,7 +42,7 @@ impl State {
         let unsent = self.unsent_targets(&id, &group, policy);
         let finished = self.index.add(&id, &group, &unsent);
         if finished && !group.stale {
-            group.last_ending = Some(group.ending());
+            group.last_end = group.end();
             group.alerts = Vec::new();
             group.timeline = Vec::new();
             // Nothing is sent any more to a target that got nothing, such as one that was sent the

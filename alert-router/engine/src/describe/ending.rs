@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::replica_id;
+use crate::partner_news::End;
 use crate::state::certainty::Ending;
 use crate::state::{Group, TrackedAlert};
 
@@ -24,8 +25,19 @@ impl Group {
             .filter(counts)
             .map(TrackedAlert::ending)
             .max()
-            .or(self.last_ending)
+            .or(self.last_end.map(|end| end.ending))
             .unwrap_or_default()
+    }
+
+    /// How and when the episode ended, if it has.
+    pub(crate) fn end(&self) -> Option<End> {
+        if self.open || self.stale {
+            return None;
+        }
+        self.last_end.or_else(|| {
+            let (ending, at) = (self.ending(), self.ended_at()?);
+            Some(End { ending, at })
+        })
     }
 
     /// Whether the episode is over, and fresh data showed health.

@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
+use crate::ending::Ending;
 use crate::hold::rules::LATE_COPY_ENDS;
 use crate::names::{AlertRef, GroupId};
-use crate::partner_news::Acknowledgement;
+use crate::partner_news::{Acknowledgement, End};
 use crate::policy::Policy;
 use crate::state::waiting::{Cause, Returned, Wait};
 use crate::state::{State, TrackedAlert};
@@ -32,6 +33,9 @@ struct OldGroup {
     acknowledged_at: Option<Timestamp>,
     #[serde(default)]
     acknowledgement_version: i64,
+    last_ending: Option<Ending>,
+    /// Only with a partner.
+    end: Option<End>,
 }
 
 #[derive(Default, Deserialize)]
@@ -64,6 +68,12 @@ pub(crate) fn complete(state: &mut State, bytes: &[u8], policy: &Policy) -> serd
             version: old.acknowledgement_version,
             since: old.acknowledged_at,
         };
+        if group.alerts.is_empty() && !group.open {
+            let without_partner = old.last_ending.zip(group.closed_at);
+            group.last_end = old
+                .end
+                .or(without_partner.map(|(ending, at)| End { ending, at }));
+        }
 
         let interval = group.warning_interval(policy);
         let is_own = group.is_own();

@@ -184,11 +184,7 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
                     .collect(),
                 // A group that is open again may still have the end of its last episode.
                 closed_at: if group.open { None } else { group.closed_at },
-                end: if group.open || group.stale {
-                    None
-                } else {
-                    group.end
-                },
+                end: group.end(),
                 acknowledgement: acknowledgement(group),
                 watched: group.watched.clone(),
                 watched_firings: if group.watched.is_empty() {

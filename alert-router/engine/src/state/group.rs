@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use super::firing::History;
 use super::{DeliveryState, OWN_SENDER, TrackedAlert};
-use crate::ending::Ending;
 use crate::episode::Period;
 use crate::event::Suppression;
 use crate::labels::packed::packed_bytes;
@@ -60,7 +59,7 @@ pub(crate) struct Group {
     pub(crate) alerts: Vec<TrackedAlert>,
     /// How the episode ended, once its alerts are forgotten.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) last_ending: Option<Ending>,
+    pub(crate) last_end: Option<End>,
     /// Alerts that were not stored, because the group is full.
     pub(crate) dropped_alerts: u64,
     /// Alerts that the sender left out of its webhook.
@@ -88,9 +87,6 @@ pub(crate) struct Group {
     /// Its messages whose reactions are read, the newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) watched: Vec<WatchedMessage>,
-    /// How the last episode ended. Only with a partner, which may have missed it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) end: Option<End>,
     /// Why Alertmanager sends none of its alerts at the moment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) suppression: Option<Suppression>,

@@ -363,6 +363,15 @@ fn the_mutes_of_0_4_hold() {
 }
 
 #[test]
+fn a_finished_group_of_0_4_keeps_how_it_ended() {
+    let old = include_str!("../../fixtures/0.4.0/mutes.checkpoint")
+        .replace(r#""last_ending":"Recovered""#, r#""last_ending":"Removed""#);
+    let engine = Engine::restore(policy(), old.as_bytes()).unwrap();
+    let stored = String::from_utf8(engine.checkpoint()).unwrap();
+    assert_eq!(stored.matches(r#"{"ending":"Removed""#).count(), 2);
+}
+
+#[test]
 fn each_thing_that_mutes_a_group_is_listed_with_its_end_also_for_an_info() {
     for severity in ["critical", "info"] {
         let mut world = World::new(policy());

@@ -8,7 +8,6 @@ use crate::apply::Context;
 use crate::apply::changes::add_to_timeline;
 use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId};
-use crate::partner_news::End;
 use crate::scrape::Scrape;
 use crate::state::certainty::{Doubt, Ending, Reason, Scraped, UNKNOWN_AFTER};
 use crate::state::{Group, TrackedAlert};
@@ -246,14 +245,6 @@ impl Group {
         self.open = false;
         self.stale = false;
         self.closed_at = Some(context.at);
-        self.end = None;
-        // Only a partner asks for the end, which it may have missed.
-        if context.policy.is_pair() {
-            self.end = Some(End {
-                ending: self.ending(),
-                at: self.ended_at().unwrap_or(context.at),
-            });
-        }
         let not_recovered = match self.ending() {
             Ending::Recovered => None,
             Ending::Removed => Some((DecisionKind::Removed, "what an alert was about is gone")),
