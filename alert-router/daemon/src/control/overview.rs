@@ -1,6 +1,6 @@
 //! The body of `GET /v1/status`. The pages make it, and `status` and `check` read it.
 
-use gjallarhorn_engine::Held;
+use gjallarhorn_engine::{Held, Timestamp};
 use schemars::JsonSchema;
 use schemars::generate::SchemaSettings;
 use serde::{Deserialize, Serialize};
@@ -142,12 +142,12 @@ impl Hold {
 
     /// `, in 4 h` for the quiet hours, which shows a wrong time zone.
     #[must_use]
-    pub fn time_left(&self) -> Option<String> {
+    pub fn time_left(&self, now: Timestamp) -> Option<String> {
         if self.why != "quiet_hours" {
             return None;
         }
         let until: jiff::Timestamp = self.until.as_ref()?.parse().ok()?;
-        let left = until.duration_since(jiff::Timestamp::now());
-        Some(format!(", in {}", ago(left.try_into().ok()?)))
+        let left = Timestamp(until.as_millisecond()).since(now);
+        Some(format!(", in {}", ago(left)))
     }
 }

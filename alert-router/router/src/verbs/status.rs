@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_client::Method;
+use gjallarhorn_daemon::clock::Clock;
 use gjallarhorn_daemon::control::answers::Answer;
 use gjallarhorn_daemon::control::house::Verdict;
 use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH, State};
@@ -106,7 +107,10 @@ fn text(overview: &Overview) -> String {
 /// What holds its message, after a comma.
 fn held(open: &Open) -> String {
     match &open.hold {
-        Some(hold) => format!(", {}{}", hold.text, hold.time_left().unwrap_or_default()),
+        Some(hold) => {
+            let left = hold.time_left(Clock::start(0).now());
+            format!(", {}{}", hold.text, left.unwrap_or_default())
+        }
         None if open.muted => ", muted".to_owned(),
         None => String::new(),
     }
