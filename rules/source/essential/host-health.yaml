@@ -125,6 +125,8 @@ groups:
         identity: [job, instance]
         healthy: host_boot_age_seconds
         tile: has rebooted
+        router:
+          kinds: [often_planned]
         labels:
           severity: info
         annotations:

@@ -384,7 +384,7 @@ groups:
           explained_by:
             # One that was down before the power cut has a fault of its own.
             - {alerts: [MainsLost, UpsBatteryLow], same: [instance], same_start: true}
-            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [instance], lingers: true}
+            - {alerts: [GatewayDown, InternetDown, DnsDown], same: [instance], same_start: true}
         labels:
           severity: warning
         annotations:
@@ -415,7 +415,7 @@ groups:
         tile: "{target} is down"
         router:
           explained_by:
-            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], lingers: true}
+            - {alerts: [MainsLost, UpsBatteryLow], same: [instance], same_start: true}
             # A port of a host that is down, or behind a network that is.
             - {alerts: [ExporterDown, QuorumNoTolerance, VoterDown], same_node: true}
             - {alerts: [GatewayDown, InternetDown, DnsDown], same_start: true}

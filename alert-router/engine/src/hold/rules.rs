@@ -29,8 +29,8 @@ const AFTER_START: Duration = Duration::from_secs(20 * 60);
 /// The same for an alert about its node, which has to join its cluster again.
 const NODE_AFTER_START: Duration = Duration::from_secs(5 * 60);
 /// How long after a cluster's last Watchdog alert the alert about its hosts arrives: up to two
-/// minutes until the power fails, the ten that the alert waits, and one on its way.
-const HOSTS_ARE_DOWN: Duration = Duration::from_secs(13 * 60);
+/// minutes until the power fails, the ten that the alert waits, and 105 s on its way.
+const HOSTS_ARE_DOWN: Duration = Duration::from_secs(12 * 60 + 105);
 /// How long a possible late copy is held back. The second Alertmanager sends the end at its next
 /// `group_interval`.
 pub(crate) const LATE_COPY_ENDS: Duration = Duration::from_secs(300);
