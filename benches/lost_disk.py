@@ -80,11 +80,16 @@ def main() -> None:
 
 
 def start(running: ExitStack, *command: str | Path) -> int:
+    return launch(running, *command)[1]
+
+
+def launch(running: ExitStack, *command: str | Path) -> tuple[int, int]:
+    """The pid and the port of a server that is ready."""
     port = free_port()
     process = running.enter_context(subprocess.Popen([*command, f"--web.listen-address=127.0.0.1:{port}", "--log.level=error"]))
     running.callback(process.terminate)
     wait_until_ready(port)
-    return port
+    return process.pid, port
 
 
 def show_pool(host: Path, recording: str) -> None:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures one evaluation of the default alerts in a running Prometheus with a week of history, beside the plain rules of a release.
+"""Measures the CPU time that the default rules take in a minute, in a Prometheus with a week of history, beside those of a release.
 
     benches/rules.py [--programs DIRECTORY]
 
@@ -8,31 +8,46 @@ The series are those of rules/tests/gaps.txt, on four healthy hosts. The result 
 
 import argparse
 import collections
+import itertools
 import json
 import re
 import shutil
+import statistics
 import subprocess
 import tempfile
 import textwrap
 import time
 import urllib.parse
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from lib import history
+from lib.procs import own_ns
 from lib.results import measured, publish
-from lost_disk import PEER, TOP, start
+from lost_disk import PEER, TOP, launch
 
-# The rules may take as long as the plain rules of this release.
-RELEASE, BUDGET = "1e0acaff", 1
-EVALUATIONS, INTERVAL, COSTLIEST = 20, 3, 5
+# The rules may take this part of the CPU time of this release's.
+RELEASE, BUDGET = "076cba85", 0.5
+# Each group is evaluated equally often in each of these minutes.
+MINUTES, COSTLIEST = 5, 5
 ALL = '{__name__=~".+"}'
 CHART = "deploy/kustomize/parts/monitoring/manifests.yaml"
+NO_RULES = "no rules"
 
-# A rule by its group, its place there, and a name for the reader.
-Rule = tuple[str, int, str]
+
+class Prometheus(NamedTuple):
+    pid: int
+    port: int
+
+
+class Cost(NamedTuple):
+    """Milliseconds in a minute: of the process, and of each rule by Prometheus' own clock."""
+
+    process: float
+    rules: dict[str, float]
 
 
 def main() -> None:
@@ -41,28 +56,23 @@ def main() -> None:
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         work = Path(folder)
-        sets = {
-            f"plain rules of {RELEASE}": released_plain_rules(work / "plain"),
-            f"chart of {RELEASE}": chart_rules(released(CHART), work / "released"),
+        old = {f"chart of {RELEASE}": chart_rules(released(CHART), work / "released"), NO_RULES: work / "none"}
+        new = {
             "chart": chart_rules((TOP / CHART).read_text(), work / "chart"),
             "package, as `setup` writes them": package_rules(options.programs, work / "package"),
         }
-        samples = write_history(work / "history", list(sets.values()))
-        times = evaluation_times(work / "history", sets)
-    publish("rules", f"{measured()}, with {samples:,} samples of history.\n\n{table(times)}\n{profile(times)}")
+
+        # The series of a rule that is evaluated less often have fewer samples, so each release has its own past.
+        with ThreadPoolExecutor() as pool:
+            pasts = [work / "old", work / "new"]
+            samples = max(pool.map(write_history, pasts, [list(old.values()), list(new.values())]))
+        sets = {name: (rules, past) for of_release, past in zip((old, new), pasts, strict=True) for name, rules in of_release.items()}
+        costs = measure(sets)
+    publish("rules", f"{measured()}, with {samples:,} samples of history.\n\n{table(costs)}\n{profile(costs)}")
 
 
 def released(path: str) -> str:
     return subprocess.check_output(["git", "show", f"{RELEASE}:{path}"], cwd=TOP, text=True)
-
-
-def released_plain_rules(folder: Path) -> Path:
-    """The alerts that the chart of that release has by default."""
-    folder.mkdir()
-    listed = subprocess.check_output(["git", "ls-tree", "--name-only", RELEASE, "rules/plain/essential/"], cwd=TOP, text=True)
-    for number, path in enumerate([*listed.split(), "rules/plain/house/hosts.yaml"]):
-        (folder / f"{number}.yaml").write_text(released(path))
-    return folder
 
 
 def chart_rules(manifests: str, folder: Path) -> Path:
@@ -97,15 +107,15 @@ def exporters() -> list[dict[str, Any]]:
     ]
 
 
-def start_prometheus(running: ExitStack, rules: Path, past: Path | None) -> int:
+def start_prometheus(running: ExitStack, rules: Path, past: Path | None) -> Prometheus:
     work = Path(running.enter_context(tempfile.TemporaryDirectory()))
     if past:
         shutil.copytree(past, work / "data")
     samples = {"name": "samples", "interval": f"{history.SCRAPE_INTERVAL}s", "rules": exporters()}
     (work / "samples.yml").write_text(json.dumps({"groups": [samples]}))
-    config = {"global": {"evaluation_interval": f"{INTERVAL}s"}, "rule_files": [f"{rules}/*.yaml", f"{work}/samples.yml"]}
+    config = {"global": {"evaluation_interval": f"{history.SCRAPE_INTERVAL}s"}, "rule_files": [f"{rules}/*.yaml", f"{work}/samples.yml"]}
     (work / "prometheus.yml").write_text(json.dumps(config))
-    return start(running, PEER, "prometheus", f"--config.file={work}/prometheus.yml", f"--storage.tsdb.path={work}/data")
+    return Prometheus(*launch(running, PEER, "prometheus", f"--config.file={work}/prometheus.yml", f"--storage.tsdb.path={work}/data"))
 
 
 def ask(port: int, path: str) -> Any:
@@ -113,67 +123,78 @@ def ask(port: int, path: str) -> Any:
         return json.load(response)["data"]
 
 
-def rules_of(port: int) -> dict[Rule, dict[str, Any]]:
-    groups = [group for group in ask(port, "rules")["groups"] if group["name"] != "samples"]
-    return {(group["name"], index, name_of(rule)): rule for group in groups for index, rule in enumerate(group["rules"])}
-
-
-def name_of(rule: dict[str, Any]) -> str:
-    return str(rule.get("labels", {}).get("alertname", rule["name"]))
+def groups_of(port: int) -> list[dict[str, Any]]:
+    return [group for group in ask(port, "rules")["groups"] if group["name"] != "samples"]
 
 
 def write_history(folder: Path, sets: list[Path]) -> int:
-    """Recorded series have a past too, so the rules first run without one to show which series they make."""
+    """Recorded series have a past too, so the rules first run without one to show which series they make, and how often."""
     series, queries = {}, []
     with ExitStack() as running:
-        ports = [start_prometheus(running, rules, None) for rules in sets]
-        time.sleep(2 * history.SCRAPE_INTERVAL)
+        ports = [start_prometheus(running, rules, None).port for rules in sets]
+        # The slowest group is evaluated twice after the first samples.
+        time.sleep(120 + history.SCRAPE_INTERVAL + 5)
         for port in ports:
-            queries += [rule["query"] for rule in rules_of(port).values()]
-            # A rule whose series is gone already records only changes, and one sample an hour.
-            for query, step in ((f"last_over_time({ALL}[5m])", 3600), (ALL, history.SCRAPE_INTERVAL)):
-                for found in ask(port, "query?" + urllib.parse.urlencode({"query": query}))["result"]:
-                    series[json.dumps(found["metric"], sort_keys=True)] = history.Series(found["metric"], found["value"][1], step)
+            queries += [rule["query"] for group in groups_of(port) for rule in group["rules"]]
+            present = [found["metric"] for found in ask(port, "query?" + urllib.parse.urlencode({"query": ALL}))["result"]]
+            for found in ask(port, "query?" + urllib.parse.urlencode({"query": f"{ALL}[5m]"}))["result"]:
+                times = [second for second, _ in found["values"]]
+                # A rule whose series is gone already records only changes, and one sample an hour.
+                step = 3600
+                if found["metric"] in present:
+                    step = round(times[-1] - times[-2]) if len(times) > 1 else 60
+                series[json.dumps(found["metric"], sort_keys=True)] = history.Series(found["metric"], found["values"][-1][1], step)
     return history.write(PEER, folder, list(series.values()), queries)
 
 
-def evaluation_times(past: Path, sets: dict[str, Path]) -> dict[str, dict[Rule, float]]:
-    """Milliseconds. Whatever else happens on the machine only adds time, so the shortest evaluation of each rule counts."""
-    times: dict[str, dict[Rule, float]] = {name: {} for name in sets}
+def measure(sets: dict[str, tuple[Path, Path]]) -> dict[str, Cost]:
+    """Runs one Prometheus for each set of rules and its past, all at once. The median of the minutes counts."""
     with ExitStack() as running:
-        ports = {name: start_prometheus(running, rules, past) for name, rules in sets.items()}
-        time.sleep(2 * history.SCRAPE_INTERVAL)
-        for _ in range(EVALUATIONS):
-            time.sleep(INTERVAL)
-            for name, port in ports.items():
-                for key, rule in rules_of(port).items():
-                    # A rule that fails, or has not run, would look cheap.
-                    if rule["health"] != "ok":
-                        raise SystemExit(f"{name}: {key} is not evaluated: {rule.get('lastError')}")
-                    milliseconds = 1000 * rule["evaluationTime"]
-                    times[name][key] = min(milliseconds, times[name].get(key, milliseconds))
+        servers = {name: start_prometheus(running, rules, past) for name, (rules, past) in sets.items()}
+        time.sleep(120)
+
+        readings: dict[str, list[int]] = {name: [] for name in sets}
+        for minute in range(MINUTES + 1):
+            time.sleep(60 if minute else 0)
+            for name, server in servers.items():
+                readings[name].append(own_ns(server.pid))
+
+        minutes = {name: [(after - before) / 1e6 for before, after in itertools.pairwise(used)] for name, used in readings.items()}
+        return {name: Cost(statistics.median(minutes[name]), rule_times(server.port)) for name, server in servers.items()}
+
+
+def rule_times(port: int) -> dict[str, float]:
+    """The last evaluation of the rules with each name, times their evaluations in a minute."""
+    times: dict[str, float] = collections.defaultdict(float)
+    for group in groups_of(port):
+        for rule in group["rules"]:
+            name = rule.get("labels", {}).get("alertname", rule["name"])
+            # A rule that fails, or has not run, would look cheap.
+            if rule["health"] != "ok":
+                raise SystemExit(f"{name} in {group['name']} is not evaluated: {rule.get('lastError')}")
+            times[name] += 1000 * rule["evaluationTime"] * 60 / group["interval"]
     return times
 
 
-def table(times: dict[str, dict[Rule, float]]) -> str:
-    sums = {name: sum(of_rules.values()) for name, of_rules in times.items()}
-    plain = next(iter(sums.values()))
-    text = "| rules | one evaluation | ratio | budget |\n|---|---|---|---|\n"
-    for name, milliseconds in sums.items():
-        ratio = milliseconds / plain
-        verdict = "" if RELEASE in name else f"≤ {BUDGET}: {'met' if ratio <= BUDGET else 'NOT MET'}"
-        text += f"| {name} | {milliseconds:.0f} ms | {ratio:.2f} | {verdict} |\n"
+def table(costs: dict[str, Cost]) -> str:
+    without = costs[NO_RULES].process
+    of_release = costs[f"chart of {RELEASE}"].process - without
+    text = f"Without rules, Prometheus takes {without:.0f} ms in a minute. That is subtracted.\n\n"
+    text += "| rules | CPU time in a minute | ratio | budget |\n|---|---|---|---|\n"
+    for name, cost in costs.items():
+        if name != NO_RULES:
+            ratio = (cost.process - without) / of_release
+            verdict = "" if RELEASE in name else f"≤ {BUDGET}: {'met' if ratio <= BUDGET else 'NOT MET'}"
+            text += f"| {name} | {cost.process - without:.0f} ms | {ratio:.2f} | {verdict} |\n"
     return text
 
 
-def profile(times: dict[str, dict[Rule, float]]) -> str:
+def profile(costs: dict[str, Cost]) -> str:
     text = "| rules | the costliest, in ms |\n|---|---|\n"
-    for name, of_rules in times.items():
-        sums: dict[str, float] = collections.defaultdict(float)
-        for (_, _, rule), milliseconds in of_rules.items():
-            sums[rule] += milliseconds
-        costliest = sorted(sums, key=sums.__getitem__, reverse=True)[:COSTLIEST]
-        text += f"| {name} | {', '.join(f'{rule} {sums[rule]:.1f}' for rule in costliest)} |\n"
+    for name, cost in costs.items():
+        if name != NO_RULES:
+            costliest = sorted(cost.rules, key=cost.rules.__getitem__, reverse=True)[:COSTLIEST]
+            text += f"| {name} | {', '.join(f'{rule} {cost.rules[rule]:.0f}' for rule in costliest)} |\n"
     return text
 
 
