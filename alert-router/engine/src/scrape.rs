@@ -31,7 +31,8 @@ pub enum Scrape {
     Down,
     /// It was scraped, and no longer is.
     Gone,
-    /// Prometheus knows no such target, or never had the alert. So it cannot say why that ended.
+    /// Prometheus knows no such target or rule, or never had the alert. So it cannot say why that
+    /// ended.
     NoTarget,
     /// Prometheus does not answer.
     NoAnswer,
@@ -46,7 +47,9 @@ impl Scrape {
             Self::Unsettled => "its scrape target is up, but it may still fire",
             Self::Down => "its scrape target is down",
             Self::Gone => "its scrape target is gone",
-            Self::NoTarget => "Prometheus has no scrape target with its labels",
+            Self::NoTarget => {
+                "Prometheus has no rule with its name, or no scrape target with its labels"
+            }
             Self::NoAnswer => "Prometheus does not say whether its scrape target is up",
         }
     }

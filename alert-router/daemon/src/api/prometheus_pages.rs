@@ -83,6 +83,16 @@ impl Page for Rules {
     const PATH: &str = "/api/v1/rules?exclude_alerts=true";
 }
 
+/// Its alerting rules, which are a small part of [`Rules`].
+#[derive(Default, Deserialize)]
+pub(crate) struct AlertingRules {
+    pub(crate) groups: Vec<Group>,
+}
+
+impl Page for AlertingRules {
+    const PATH: &str = "/api/v1/rules?type=alert&exclude_alerts=true";
+}
+
 /// A group of rules.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
@@ -101,6 +111,9 @@ pub struct Rule {
     pub name: String,
     #[serde(rename = "type")]
     kind: String,
+    pub(crate) query: String,
+    /// Its `for`, in seconds.
+    pub(crate) duration: f64,
     pub labels: Labels,
     pub annotations: Labels,
     pub health: String,

@@ -4,12 +4,11 @@
 //! series instead (rules/source/README.md).
 
 use gjallarhorn_engine::Labels;
-use serde::Deserialize;
 
 use super::{Record, Words, about};
 use crate::api::Api;
 use crate::api::prometheus::{Series, query, range};
-use crate::api::prometheus_pages::Page;
+use crate::api::prometheus_pages::AlertingRules;
 use crate::time::span;
 
 /// For how many seconds a fault was seen.
@@ -69,7 +68,7 @@ pub(super) async fn named(prometheus: &Api, words: &Words) -> Result<Named, Stri
     seen.retain(|one| !firing.iter().any(|alert| is_of(&one.metric, &alert.metric)));
 
     let rules = match seen.is_empty() {
-        true => Rules::default(),
+        true => AlertingRules::default(),
         false => prometheus.ask().await.unwrap_or_default(),
     };
     let firing = firing.into_iter().map(shown);
@@ -80,7 +79,7 @@ pub(super) async fn named(prometheus: &Api, words: &Words) -> Result<Named, Stri
     })
 }
 
-fn line(series: &Series, rules: &Rules) -> String {
+fn line(series: &Series, rules: &AlertingRules) -> String {
     let about = about(&shown(series));
     let Some(value_ms) = ms(&series.value.1) else {
         return about;
@@ -125,32 +124,7 @@ fn seconds_in_ms(seconds: f64) -> i64 {
     (seconds * 1000.0) as i64
 }
 
-/// The alerting rules, from the API of Prometheus.
-#[derive(Default, Deserialize)]
-struct Rules {
-    groups: Vec<Group>,
-}
-
-impl Page for Rules {
-    const PATH: &str = "/api/v1/rules?type=alert&exclude_alerts=true";
-}
-
-#[derive(Deserialize)]
-struct Group {
-    rules: Vec<Rule>,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Rule {
-    name: String,
-    query: String,
-    /// Its `for`, in seconds.
-    duration: f64,
-    labels: Labels,
-}
-
-impl Rules {
+impl AlertingRules {
     /// How long the alert of a series waits, if that is the same for all hosts.
     fn wait_ms(&self, series: &Series) -> Option<i64> {
         let rules = self.groups.iter().flat_map(|group| &group.rules);

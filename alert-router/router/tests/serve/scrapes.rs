@@ -14,11 +14,14 @@ fn prometheus() -> String {
     })
 }
 
-/// The URL of a Prometheus that answers each query with these series.
+/// The URL of a Prometheus that answers each query with these series. It has one rule.
 pub(super) fn answering(
     result: impl Fn(&str) -> Vec<serde_json::Value> + Send + 'static,
 ) -> String {
     serving(move |head| {
+        if head.contains("/api/v1/rules") {
+            return json!({"data": {"groups": [{"rules": [{"name": "VolumeFull"}]}]}});
+        }
         let result = result(head.split_once("query=").map_or("", |(_, query)| query));
         json!({"status": "success", "data": {"resultType": "vector", "result": result}})
     })

@@ -13,6 +13,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tracing::warn;
 
+use crate::api::prometheus_pages::AlertingRules;
 use crate::api::{self, Api};
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
@@ -91,5 +92,12 @@ async fn look(server: &Api) -> Result<Sight, String> {
     for (response, query) in responses.iter_mut().zip(sight::QUERIES) {
         *response = api::prometheus::query(server, query).await?;
     }
-    Ok(Sight::new(responses))
+
+    let rules = server.ask::<AlertingRules>().await;
+    let groups = rules.map_err(|why| why.to_string())?.groups;
+    let names = groups
+        .into_iter()
+        .flat_map(|group| group.rules)
+        .map(|rule| rule.name);
+    Ok(Sight::new(responses, names.collect()))
 }

@@ -1,7 +1,7 @@
 //! The scrape targets and alerts that Prometheus has, and what they say about an alert that has
 //! ended.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_engine::{Identity, Labels, Scrape};
 
@@ -19,7 +19,7 @@ pub(super) const QUERIES: [&str; 5] = [
     r#"max_over_time(ALERTS{alertstate="firing"}[6h])"#,
 ];
 
-/// The responses to [`QUERIES`].
+/// The responses to [`QUERIES`], and the rules.
 pub(super) struct Sight {
     targets: BTreeMap<Labels, Target>,
     /// Each with whether it is pending.
@@ -28,6 +28,8 @@ pub(super) struct Sight {
     movable: Vec<(Identity, bool)>,
     /// The alerts that fired within the last hours.
     fired: Vec<Labels>,
+    /// The names of the alerting rules that are loaded.
+    rules: BTreeSet<String>,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -40,7 +42,10 @@ struct Target {
 }
 
 impl Sight {
-    pub(super) fn new([lately, now, steady, alerts, fired]: [Vec<Series>; 5]) -> Self {
+    pub(super) fn new(
+        [lately, now, steady, alerts, fired]: [Vec<Series>; 5],
+        rules: BTreeSet<String>,
+    ) -> Self {
         let mut targets: BTreeMap<Labels, Target> = BTreeMap::new();
         for (labels, is_up) in lately.into_iter().map(read) {
             targets.entry(labels).or_default().was_up = is_up;
@@ -68,6 +73,7 @@ impl Sight {
             alerts,
             movable,
             fired: fired.map(|(labels, _)| labels).collect(),
+            rules,
         }
     }
 
@@ -104,9 +110,11 @@ impl Sight {
             .iter()
             .find(|(series, _)| is_same_alert(series, alert))
             .map(|(_, state)| *state);
+        // The alerts of a deleted rule end whether their fault has or not.
+        let is_deleted = (alert.get("alertname")).is_some_and(|name| !self.rules.contains(name));
         match is_pending.or_else(|| self.is_pending_elsewhere(alert, has_stayed)) {
             Some(true) => Scrape::Pending,
-            _ if targets.is_empty() || !is_from_here => Scrape::NoTarget,
+            _ if targets.is_empty() || !is_from_here || is_deleted => Scrape::NoTarget,
             _ if scraped.is_empty() => Scrape::Gone,
             _ if scraped.iter().any(|target| target.is_up == Some(false)) => Scrape::Down,
             None if scraped.iter().all(|target| target.is_steady) => Scrape::Healthy,
@@ -236,6 +244,8 @@ fn is_at(series: &Labels, place: &str) -> bool {
 mod tests {
     use super::*;
 
+    const RULES: [&str; 5] = ["Full", "Hot", "KubePodNotReady", "Other", "Own"];
+
     fn labels(text: &str) -> Labels {
         let pairs = text.split(' ').filter_map(|pair| pair.split_once('='));
         pairs
@@ -257,17 +267,35 @@ mod tests {
                 .map(|(text, state)| series(&format!("{name} {text}"), !zero.contains(state)))
                 .collect()
         };
-        Sight::new([
-            select("", &[], &["dead"]),
-            select("__name__=up", &["gone"], &["down", "dead"]),
-            select("__name__=up", &["new", "down", "dead", "gone"], &[]),
-            alerts
-                .iter()
-                .map(|text| series(&format!("__name__=ALERTS {text}"), true))
-                .collect(),
-            // It matches every alert.
-            vec![series("alertstate=firing", true)],
-        ])
+        Sight::new(
+            [
+                select("", &[], &["dead"]),
+                select("__name__=up", &["gone"], &["down", "dead"]),
+                select("__name__=up", &["new", "down", "dead", "gone"], &[]),
+                alerts
+                    .iter()
+                    .map(|text| series(&format!("__name__=ALERTS {text}"), true))
+                    .collect(),
+                // It matches every alert.
+                vec![series("alertstate=firing", true)],
+            ],
+            RULES.map(str::to_owned).into(),
+        )
+    }
+
+    #[test]
+    fn the_alert_of_a_deleted_rule_has_not_recovered() {
+        let sight = sight(&[("job=node instance=pi-1", "steady")], &[]);
+        let of = |name| {
+            sight.of(
+                &labels(&format!("alertname={name} job=node instance=pi-1")),
+                false,
+            )
+        };
+        assert_eq!(
+            (of("Own"), of("Deleted")),
+            (Scrape::Healthy, Scrape::NoTarget)
+        );
     }
 
     #[test]
