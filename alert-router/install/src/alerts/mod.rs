@@ -28,6 +28,7 @@ mod value;
 mod tests;
 
 pub(crate) use folder::{FOLDER, differences};
+pub(crate) use prometheus::are_applied;
 pub use schema::schema;
 pub(crate) use source::{RuleFile, beside};
 pub use source::{SETTINGS, Source, rule_files};

@@ -14,6 +14,7 @@ use gjallarhorn_rules::custom::{SETTING, recorded_settings};
 use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_rules::settings::names_host;
 
+use super::folder::{FOLDER, MARK};
 use super::names::{listed, shown, suggestion};
 use super::own;
 use super::source::RuleFile;
@@ -52,6 +53,15 @@ fn settings_of(group: &Group) -> impl Iterator<Item = &Labels> {
         .iter()
         .filter(|rule| rule.name == SETTING)
         .map(|rule| &rule.labels)
+}
+
+/// Whether our rules among these are from files that `alerts apply` wrote.
+pub(crate) fn are_applied(groups: &[Group]) -> bool {
+    let ours = groups.iter().filter(|group| {
+        group.name.starts_with("gjallarhorn-") && !group.name.starts_with(GROUP_PREFIX)
+    });
+    let mut folders = ours.filter_map(|group| Path::new(&group.file).parent());
+    folders.any(|folder| folder == Path::new(FOLDER) || folder.join(MARK).exists())
 }
 
 impl Loaded {
@@ -97,6 +107,11 @@ impl Loaded {
         self.groups
             .iter()
             .any(|group| Path::new(&group.file).starts_with(folder))
+    }
+
+    /// See [`are_applied`].
+    pub(super) fn are_applied(&self) -> bool {
+        are_applied(&self.groups)
     }
 
     /// The folder from which it loads our rules.

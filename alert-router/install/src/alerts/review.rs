@@ -75,7 +75,9 @@ fn of_own(own: &Own, loaded: Option<&Loaded>) -> Vec<Remark> {
 }
 
 async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Vec<Remark>> {
-    if source.file.is_none() && !loaded.uses(Path::new(FOLDER)) {
+    let records_settings = loaded.settings().next().is_some();
+    let has_defaults_applied = loaded.are_applied() && !records_settings;
+    if source.file.is_none() && !loaded.uses(Path::new(FOLDER)) && !has_defaults_applied {
         // Settings of the chart, or of a file on another machine.
         return unknown_names(api, recorded_names(loaded)).await;
     }
@@ -91,8 +93,9 @@ async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Ve
     }
     let verdict = match loaded.difference(&source.rule_files()?)? {
         None => has_settings.then(|| Verdict::InForce.because("Prometheus has the rules of these settings")),
-        // Shipped rules that are missing are no matter of the settings.
-        Some(Difference::Other(None)) if !has_settings && loaded.settings().next().is_none() => None,
+        // The package's essential files alone lack rules too.
+        Some(Difference::Other(None)) if !has_settings && !records_settings => has_defaults_applied
+            .then(|| Verdict::NotInForce.because(format!("Prometheus lacks some of the rules. {APPLY}"))),
         Some(Difference::Other(_)) => {
             Some(Verdict::NotInForce.because(format!("Prometheus has other settings. {APPLY}")))
         }

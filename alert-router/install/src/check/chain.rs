@@ -248,7 +248,9 @@ async fn judge_prometheus(answers: &prometheus::Prometheus, lacking: &[&str]) ->
     if are_clean(&findings) {
         findings.insert(
             0,
-            Finding::good("scrapes the exporters, has the rules and knows an Alertmanager"),
+            Finding::good(
+                "scrapes the exporters, has the essential rules and knows an Alertmanager",
+            ),
         );
     }
     findings

@@ -8,6 +8,7 @@ use gjallarhorn_text::duration::exact;
 
 use super::finding::{Finding, names};
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
+use crate::alerts::are_applied;
 
 /// The longest interval of scrapes and evaluations with which the rules work, in seconds.
 pub(super) const LONGEST_INTERVAL: u64 = 120;
@@ -21,7 +22,7 @@ fn is_our_rule(rule: &Rule) -> bool {
 /// Essential rules that are missing, and rules that are slow or fail.
 pub(super) fn judge(groups: &[Group]) -> Vec<Finding> {
     let rules: Vec<&Rule> = groups.iter().flat_map(|group| &group.rules).collect();
-    let mut findings: Vec<Finding> = [missing(&rules), slow(groups)]
+    let mut findings: Vec<Finding> = [missing(&rules, are_applied(groups)), slow(groups)]
         .into_iter()
         .flatten()
         .collect();
@@ -41,7 +42,7 @@ pub(super) fn judge(groups: &[Group]) -> Vec<Finding> {
     findings
 }
 
-fn missing(rules: &[&Rule]) -> Option<Finding> {
+fn missing(rules: &[&Rule], are_applied: bool) -> Option<Finding> {
     let is_loaded = |alert: &Alert| {
         let named = || rules.iter().filter(|rule| rule.alert() == alert.name);
         let has_records = !alert.has_records || named().any(|rule| rule.is_recording());
@@ -63,6 +64,10 @@ fn missing(rules: &[&Rule]) -> Option<Finding> {
     );
     if is_hidden {
         what.push_str(". The Watchdog that it has is that of another project");
+    }
+    if are_applied {
+        let command = "sudo gjallarhorn-router alerts apply";
+        return Some(Finding::new(format!("{what}. Run:"), command));
     }
     let files: BTreeSet<&str> = gone.iter().map(|alert| alert.file.as_str()).collect();
     let advice = format!(

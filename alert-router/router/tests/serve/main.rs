@@ -16,6 +16,7 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 mod alert_page;
+mod applied;
 mod explain;
 mod guards;
 mod hostile;

@@ -111,7 +111,7 @@ fn compose_carries_an_alert_to_the_phone_in_docker() -> Result<()> {
     let check = format!("cd deploy/compose; {}", manual("router check")?);
     let proof = [
         "sends every alert to this router",
-        "scrapes the exporters, has the rules",
+        "scrapes the exporters, has the essential rules",
     ];
     println!(
         "{}",
