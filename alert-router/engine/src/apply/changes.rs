@@ -108,13 +108,17 @@ pub(super) fn add_to_timeline(
         let suffix = if suffix.is_empty() { " fired" } else { suffix };
         return group.add_to_timeline(at, &format!("{} alerts{suffix}", keys.len()), max_entries);
     }
+    let name = match describe::have_several_places(group.alerts.iter()) {
+        true => describe::placed_text,
+        false => describe::short_text,
+    };
     for key in keys {
         let Some(alert) = group.alerts.iter().find(|known| known.key == *key) else {
             continue;
         };
         let text = match alert.ending() {
-            Ending::Recovered => format!("{}{suffix}", describe::short_text(alert)),
-            ending => format!("{} ({})", describe::short_text(alert), ending.word()),
+            Ending::Recovered => format!("{}{suffix}", name(alert)),
+            ending => format!("{} ({})", name(alert), ending.word()),
         };
         group.add_to_timeline(at, &text, max_entries);
     }

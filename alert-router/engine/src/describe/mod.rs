@@ -174,15 +174,31 @@ pub(crate) fn place_among<'a>(
         return own_host;
     }
     // The line of another rule set does not begin with a place.
-    if !summary_has_place(alert) {
-        return None;
-    }
-    let place = |alert: &TrackedAlert| split_place(&full_text(alert)).0.to_owned();
-    let own_place = place(alert);
-    if others.any(|other| place(other) != own_place) {
+    let own_place = place(alert)?;
+    if others.any(|other| split_place(&full_text(other)).0 != own_place) {
         return Some(own_place);
     }
     None
+}
+
+/// The short text of an alert, with its place.
+pub(crate) fn placed_text(alert: &TrackedAlert) -> String {
+    match place(alert) {
+        Some(place) => format!("{place}: {}", short_text(alert)),
+        None => short_text(alert),
+    }
+}
+
+/// Whether the short texts of these alerts do not tell which of several places is meant.
+pub(crate) fn have_several_places<'a>(alerts: impl Iterator<Item = &'a TrackedAlert>) -> bool {
+    let mut places = alerts.filter_map(place);
+    let first = places.next();
+    places.any(|other| Some(other) != first)
+}
+
+/// The host, UPS or website that the summary of an alert begins with.
+pub(crate) fn place(alert: &TrackedAlert) -> Option<String> {
+    summary_has_place(alert).then(|| split_place(&full_text(alert)).0.to_owned())
 }
 
 /// The host that all firing alerts are about; `None` if there are several, or none is known.

@@ -57,13 +57,23 @@ pub(super) fn ending(group: &Group, policy: &Policy, notification: &Notification
     if !line::delay(policy, notification).is_empty() && age < late_by + OLD {
         return String::new();
     }
+    as_of(age)
+}
+
+/// The same for an alert that a message lists, because its own alerts explain it.
+pub(super) fn ending_of_listed(group: &Group, alert: &TrackedAlert, now: Timestamp) -> String {
+    let age = age_of_alerts(group, vec![alert], now);
+    age.map(as_of).unwrap_or_default()
+}
+
+fn as_of(age: Duration) -> String {
     format!(" (as of {} ago)", duration(age))
 }
 
 /// How long ago the texts of a group were last known to be true, if they are old.
 fn age_if_old(group: &Group, news: &[AlertKey], now: Timestamp) -> Option<Duration> {
-    // The router's own texts are current, and the line of an unknown group has its time.
-    if !group.open || group.is_own() || group.unknown_since().is_some() {
+    // The line of an unknown group has its time.
+    if !group.open || group.unknown_since().is_some() {
         return None;
     }
 
@@ -71,6 +81,15 @@ fn age_if_old(group: &Group, news: &[AlertKey], now: Timestamp) -> Option<Durati
     if alerts.is_empty() {
         alerts.extend(group.uninhibited());
     }
+    age_of_alerts(group, alerts, now)
+}
+
+fn age_of_alerts(group: &Group, alerts: Vec<&TrackedAlert>, now: Timestamp) -> Option<Duration> {
+    // The router's own texts are current.
+    if group.is_own() {
+        return None;
+    }
+
     // Without data, a webhook leaves the text as it was.
     let last_seen = alerts.iter().filter_map(|alert| Some(alert.doubt()?.since));
     let oldest = last_seen.chain([group.last_webhook_at]).min();

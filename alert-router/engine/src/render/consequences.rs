@@ -4,17 +4,21 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use super::age;
 use super::content::Content;
 use crate::describe;
 use crate::describe::causes::{Causes, may_be_cause};
 use crate::names::{AlertKey, GroupId};
 use crate::notification::Notification;
 use crate::policy::Severity;
-use crate::state::{State, TrackedAlert, nodes};
+use crate::state::{Group, State, TrackedAlert, nodes};
 use crate::text::cut;
 
 /// How many of them are named. If there are more, the attached file contains all.
 const MAX_NAMED: usize = 5;
+
+/// An explained alert, with its group.
+type Listed<'a> = (&'a Group, &'a TrackedAlert);
 
 /// Adds them as a sentence: `Also: pool tank lost a disk, swap is on`.
 pub(super) fn add(content: &mut Content, state: &State, notification: &Notification) {
@@ -25,7 +29,7 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
         && let Some(own) = group.firing().next()
         && nodes::of(own).len() > 1
     {
-        alerts.retain(|alert| {
+        alerts.retain(|(_, alert)| {
             alert.labels.get("alertname") != own.labels.get("alertname")
                 || nodes::of(alert) != nodes::of(own)
         });
@@ -33,13 +37,14 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
     if alerts.is_empty() {
         return;
     }
-    alerts.sort_by_key(|&alert| describe::place_in_line(alert));
-    let mut texts = named(&alerts);
+    alerts.sort_by_key(|&(_, alert)| describe::place_in_line(alert));
+    let mut texts = named(&alerts, state, notification);
     if alerts.len() > MAX_NAMED {
         texts.push(format!(
             "and {} more, all in the file",
             alerts.len() - MAX_NAMED
         ));
+        let alerts = Vec::from_iter(alerts.iter().map(|(_, alert)| *alert));
         content.alerts.add_to_file(&alerts);
         content.attach_list = true;
     }
@@ -50,20 +55,30 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
 
 /// The texts of those that are named, each once. Many alerts of one rule do not crowd out the other
 /// rules.
-fn named(alerts: &[&TrackedAlert]) -> Vec<String> {
+fn named(alerts: &[Listed<'_>], state: &State, notification: &Notification) -> Vec<String> {
+    let is_about_several = match notification.groups.as_slice() {
+        [one] => (state.groups.get(&one.group))
+            .is_some_and(|group| describe::have_several_places(group.firing())),
+        _ => true,
+    };
+    let name = match is_about_several {
+        true => describe::placed_text,
+        false => describe::short_text,
+    };
+
     let mut rules = BTreeSet::new();
-    let mut texts = BTreeSet::new();
-    let (first, further): (Vec<&TrackedAlert>, Vec<_>) = alerts.iter().partition(|alert| {
+    let (first, further): (Vec<Listed<'_>>, Vec<_>) = alerts.iter().partition(|(_, alert)| {
         rules.insert(alert.labels.get("alertname")) || alert.severity == Severity::Critical
     });
+    let mut texts = BTreeSet::new();
     let named = first.into_iter().chain(further).take(MAX_NAMED);
     named
-        .map(describe::short_text)
-        .filter(|text| texts.insert(text.clone()))
+        .filter(|(_, alert)| texts.insert(name(alert)))
+        .map(|(group, alert)| name(alert) + &age::ending_of_listed(group, alert, notification.at))
         .collect()
 }
 
-fn find<'a>(state: &'a State, notification: &Notification) -> Vec<&'a TrackedAlert> {
+fn find<'a>(state: &'a State, notification: &Notification) -> Vec<Listed<'a>> {
     let own: BTreeSet<&GroupId> = notification
         .groups
         .iter()
@@ -80,9 +95,9 @@ fn find<'a>(state: &'a State, notification: &Notification) -> Vec<&'a TrackedAle
         .into_iter()
         .filter_map(|id| state.groups.get_key_value(id));
     groups
-        .flat_map(|(id, group)| group.firing().map(move |alert| (id, alert)))
-        .filter(|(id, alert)| listed.contains(&(*id, &alert.key)))
-        .map(|(_, alert)| alert)
+        .flat_map(|(id, group)| group.firing().map(move |alert| (id, group, alert)))
+        .filter(|(id, _, alert)| listed.contains(&(*id, &alert.key)))
+        .map(|(_, group, alert)| (group, alert))
         .collect()
 }
 

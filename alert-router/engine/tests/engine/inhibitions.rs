@@ -544,3 +544,45 @@ fn an_alert_explains_the_nodes_that_it_names_now() {
     );
     assert_eq!(world.deliver_all(&mail()), []);
 }
+
+#[test]
+fn a_listed_alert_says_how_old_its_text_is() {
+    let mut world = World::new(rules(&[("Pool", "Disk|Scrub")]));
+    let mut disk = alert("Disk", "warning", "odin");
+    disk.annotations = labels(&[("summary", "odin: 2 disks are lost")]);
+    fire(&mut world, &disk);
+    world.wait(8 * MINUTE - 5);
+    fire(&mut world, &alert("Scrub", "warning", "odin"));
+    fire(&mut world, &alert("Pool", "critical", "odin"));
+
+    let message = world.wait(5).deliver_next(&discord());
+    let said = text(&world, &message);
+    assert!(
+        said.contains("2 disks are lost (as of 8 min ago)"),
+        "{said}"
+    );
+    assert_eq!(said.matches("as of").count(), 1, "{said}");
+}
+
+#[test]
+fn a_message_about_several_hosts_names_the_host_of_a_listed_alert() {
+    let mut world = World::new(rules(&[("Pool", "Disk")]));
+    let hosts = Vec::from_iter((1..=30).map(|number| format!("pi-{number}")));
+    for host in &hosts {
+        fire(&mut world, &alert("Pool", "warning", host));
+    }
+    fire(&mut world, &alert("Disk", "warning", "pi-29"));
+    let pools = ["odin", "thor"].map(|host| alert("Pool", "critical", host));
+    world.receive(hook("both", &pools));
+    fire(&mut world, &alert("Disk", "warning", "thor"));
+
+    world.wait(MINUTE);
+    let mut said = String::new();
+    while let Some(message) = world.start(&discord()) {
+        said += &text(&world, &message);
+        world.deliver(&message);
+    }
+    for part in ["pi-29: Disk is broken", "thor: Disk is broken"] {
+        assert!(said.contains(part), "{said}");
+    }
+}

@@ -179,12 +179,18 @@ fn line(notification: &Notification, draft: &Draft) -> String {
     text.lines().next().unwrap_or_default().to_owned()
 }
 
-/// The sentence about the alerts that those of a message explain.
+/// The sentence about the alerts that those of a message explain. Without the ages of their texts,
+/// for which no message is edited.
 fn list(notification: &Notification, draft: &Draft) -> Option<String> {
     whole_text(notification, draft)
         .lines()
         .find(|line| line.contains("Also: "))
-        .map(str::to_owned)
+        .map(|line| {
+            let parts = line.split(" ago)");
+            parts
+                .filter_map(|part| part.split(" (as of ").next())
+                .collect()
+        })
 }
 
 /// The texts that must each name a new thing: the first line, and the subject of a mail. A digest
