@@ -50,7 +50,8 @@ pub struct EpisodeFacts {
     pub text: String,
     /// The names of its alerts.
     pub alerts: BTreeSet<String>,
-    /// The disks, datasets or nodes that their rules list.
+    /// The places that their texts begin with, and the disks, datasets or nodes that their rules
+    /// list.
     pub subjects: BTreeSet<String>,
     /// The hosts that have the fault now, or had it at the end: lower case, without a domain.
     pub hosts: BTreeMap<String, Severity>,
@@ -246,6 +247,8 @@ impl Group {
         };
         let names = alerts.iter().filter_map(|one| one.labels.get("alertname"));
         let severity = alerts.iter().map(|alert| alert.severity).max();
+        let places = Vec::from_iter(alerts.iter().copied().filter_map(describe::place));
+        let listed = alerts.iter().flat_map(|alert| alert.subjects());
 
         EpisodeFacts {
             group: id.clone(),
@@ -253,7 +256,7 @@ impl Group {
             key: self.period.latest.key,
             text,
             alerts: first(names),
-            subjects: first(alerts.iter().flat_map(|alert| alert.subjects())),
+            subjects: first(listed.chain(places.iter().map(String::as_str))),
             hosts: hosts.into_iter().take(EpisodeFacts::MAX_LISTED).collect(),
             severity: severity.or(Some(self.peak_severity)),
             is_maintenance: self.is_notice(),

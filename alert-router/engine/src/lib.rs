@@ -131,7 +131,7 @@ pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, T
 pub use episode::{EpisodeFacts, EpisodeNews, Standing};
 pub use event::{Outcome, Suppression};
 pub use fault::{Fault, Part};
-pub use hold::{Held, Why};
+pub use hold::{Held, Why, in_past_tense};
 pub use intake::{Admission, WEBHOOK_BYTES};
 pub use labels::identity::Identity;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};

@@ -21,7 +21,7 @@ Examples:
   sudo gjallarhorn-router alerts apply                use what you have changed in /etc/gjallarhorn/alerts.yaml
   gjallarhorn-router send-test                        one message of each severity, by the routes: did it ring?
   sudo gjallarhorn-router explain odin tank           why it rang or did not, and what is pending
-  gjallarhorn-router explain                          what went wrong lately
+  gjallarhorn-router explain                          what is held, what went wrong
   gjallarhorn-router history                          which alerts fired in the last seven days, and which most often
   sudo gjallarhorn-router maintenance odin 30m        no messages about odin while you work on it
   sudo gjallarhorn-router close odin usb              the pool usb was removed on purpose: close its unknown alert

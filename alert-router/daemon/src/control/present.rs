@@ -5,7 +5,7 @@ use gjallarhorn_engine::{Engine, FiringGroup, GroupDetails, GroupId};
 use serde::{Deserialize, Serialize};
 
 use super::overview::Hold;
-use crate::explain::Words;
+use crate::explain::{Words, short_id};
 
 /// The path. `?what=odin+tank` has the words, and `&ids=A+B` further groups.
 pub const PATH: &str = "/v1/explain";
@@ -43,7 +43,7 @@ impl Present {
 fn is_named(engine: &Engine, group: &FiringGroup, words: &Words) -> bool {
     let alerts = engine.firing_labels(&group.id);
     let values = alerts.iter().flat_map(|labels| labels.values());
-    words.are_in(values.chain([&group.line, &group.id.0]))
+    words.are_in(values.chain([&group.line, &group.id.0, &short_id(&group.id.0)]))
 }
 
 /// An episode as the engine has it. The ledger may be ten seconds behind.

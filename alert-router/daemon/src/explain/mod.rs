@@ -1,8 +1,10 @@
 //! The answer to "why did it not ring?", for a person who asks in the words of a message.
 //!
 //! `words` says which alerts are meant, and `story` tells what happened to one episode. For a fault
-//! that has not reached the router, `pending` asks Prometheus and `unsent` Alertmanager.
+//! that has not reached the router, `pending` asks Prometheus and `unsent` Alertmanager. `missed`
+//! finds those that have ended since.
 
+mod missed;
 mod pending;
 mod story;
 mod unsent;
@@ -25,11 +27,42 @@ use crate::secrets::Credentials;
 pub use pending::pending_ms;
 pub use story::{Record, Story};
 pub use words::Words;
+pub(crate) use words::short_id;
 
 /// The most lines of a list.
 const MAX_LISTED: usize = 10;
+/// The same for the alerts that nobody has asked about.
+const MAX_OTHERS: usize = 5;
 /// How long a person waits for an answer of Prometheus.
 const DEADLINE_SECONDS: u64 = 4;
+
+const MISSED: &str = "Fired in Prometheus within the last day, and never reached the router \
+                      (a silence or a route of Alertmanager, or the router was away):";
+const OTHERS: &str = "A rule may leave out what one of these other alerts explains:";
+
+/// What `explain` says without words: which alerts have not rung, and what went wrong lately.
+///
+/// # Errors
+/// [`LedgerError`].
+pub fn lately(directory: &Path) -> Result<String, LedgerError> {
+    let ledger = Episodes::open(directory)?;
+    let open = ledger.open_alerts()?;
+    let mut held = Vec::new();
+    for episode in open.iter().filter(|one| one.first_rang_ms.is_none()) {
+        let why = ledger.wait(episode)?;
+        held.extend(why.map(|why| format!("{} ({why})", episode.text)));
+    }
+
+    let mut parts = Vec::from_iter(list("Alerts that are held:", &held, MAX_LISTED));
+    parts.push(ledger::troubles(directory)?);
+    if !open.is_empty() {
+        parts.push(format!(
+            "Open alerts: {}. `explain` with a host, a pool or other words says what holds one.\n",
+            open.len()
+        ));
+    }
+    Ok(parts.join("\n"))
+}
 
 /// Words, an alertname, a fingerprint or the id of a group, with the episodes that it names.
 #[derive(Debug)]
@@ -108,12 +141,21 @@ impl Question {
 
         let unsent = self.unsent(config, open > 0, now).await;
         let unsent_lines = unsent.as_deref().unwrap_or_default();
-        parts.extend(list("Firing in Alertmanager:", unsent_lines));
+        parts.extend(list("Firing in Alertmanager:", unsent_lines, MAX_LISTED));
         if let Ok(named) = &named {
             if open == 0 && unsent_lines.is_empty() {
-                parts.extend(list("Firing in Prometheus:", &named.firing));
+                parts.extend(list("Firing in Prometheus:", &named.firing, MAX_LISTED));
             }
-            parts.extend(list("Pending in Prometheus:", &named.pending));
+            parts.extend(list("Pending in Prometheus:", &named.pending, MAX_LISTED));
+        }
+
+        let mut firings = Ok(Vec::new());
+        if let Some(prometheus) = prometheus {
+            firings = missed::firings(prometheus, &self.words, now).await;
+        }
+        if let (Ok(firings), Ok(named)) = (&firings, &named) {
+            let lines = missed::lines(firings, &named.firing, &self.ledger, now)?;
+            parts.extend(list(MISSED, &lines, MAX_LISTED));
         }
         let is_found = !parts.is_empty();
 
@@ -128,12 +170,21 @@ impl Question {
         if open == 0 {
             last += &gaps(&named, &unsent);
         }
+        if let Err(why) = &firings {
+            let _ = writeln!(last, "What has fired in Prometheus is not known: {why}.");
+        }
         if let Err(why) = &present {
             let why = harmless(why);
             let _ = writeln!(last, "What holds an alert now is not known: {why}");
         }
         parts.extend(Some(last).filter(|last| !last.is_empty()));
 
+        if !is_found {
+            let open = self.ledger.open_alerts()?.into_iter();
+            let mut others = Vec::from_iter(open.map(|episode| episode.text));
+            others.extend(named.into_iter().flat_map(|named| named.others));
+            parts.extend(list(OTHERS, &others, MAX_OTHERS));
+        }
         Ok(Explanation {
             text: parts.join("\n"),
             is_found,
@@ -255,8 +306,9 @@ fn others(open: usize, earlier: usize) -> Option<String> {
 /// That nothing is on its way, or why that is not known.
 fn gaps(named: &Result<pending::Named, String>, unsent: &Result<Vec<String>>) -> String {
     let mut text = match named {
-        Ok(named) if named.pending.is_empty() => "Nothing is pending in Prometheus.\n".to_owned(),
-        Ok(_) => String::new(),
+        Ok(named) if !named.pending.is_empty() => String::new(),
+        Ok(named) if named.others.is_empty() => "Nothing is pending in Prometheus.\n".to_owned(),
+        Ok(_) => "No such alert is pending in Prometheus.\n".to_owned(),
         Err(why) => format!("What is pending is not known: {}.\n", harmless(why)),
     };
     if let Err(error) = unsent {
@@ -266,13 +318,13 @@ fn gaps(named: &Result<pending::Named, String>, unsent: &Result<Vec<String>>) ->
     text
 }
 
-fn list(title: &str, lines: &[String]) -> Option<String> {
+fn list(title: &str, lines: &[String], most: usize) -> Option<String> {
     let mut text = format!("{title}\n");
-    for line in lines.iter().take(MAX_LISTED) {
+    for line in lines.iter().take(most) {
         let _ = writeln!(text, "  {}", harmless(line));
     }
-    if lines.len() > MAX_LISTED {
-        let _ = writeln!(text, "  and {} more", lines.len() - MAX_LISTED);
+    if lines.len() > most {
+        let _ = writeln!(text, "  and {} more", lines.len() - most);
     }
     (!lines.is_empty()).then_some(text)
 }

@@ -3,7 +3,7 @@
 //! A plain rule is then in the state `pending`. The rules of this project count the seconds in a
 //! series instead (rules/source/README.md).
 
-use gjallarhorn_engine::Labels;
+use gjallarhorn_engine::{AlertKind, Labels};
 
 use super::{Record, Words, about};
 use crate::api::Api;
@@ -13,6 +13,8 @@ use crate::time::span;
 
 /// For how many seconds a fault was seen.
 const LASTED: &str = "gjallarhorn:alert:lasted";
+/// Its label `alert_state` says whether an alert ends in this evaluation.
+const STATE: &str = "gjallarhorn:alert:state";
 /// When a plain rule became pending.
 const ACTIVE_AT: &str = "ALERTS_FOR_STATE";
 /// Labels that the series of an alert do not share with it.
@@ -44,50 +46,65 @@ pub async fn pending_ms(prometheus: &Api, record: &Record) -> Option<i64> {
 pub(super) struct Named {
     pub(super) pending: Vec<String>,
     pub(super) firing: Vec<String>,
+    /// Those that are pending, and that the words do not name.
+    pub(super) others: Vec<String>,
 }
 
 /// Asks for them. The error says why they are not known.
 pub(super) async fn named(prometheus: &Api, words: &Words) -> Result<Named, String> {
-    let names = format!("{{__name__=~\"{LASTED}|{ACTIVE_AT}|ALERTS\"}}");
-    let all = query(prometheus, &names).await;
-    let all = all.map_err(|why| format!("Prometheus cannot be reached ({why})"))?;
+    let unreachable = |why| format!("Prometheus cannot be reached ({why})");
+    // A sample may be a minute old, so this asks when each fault began.
+    let began = query(prometheus, &format!("timestamp({LASTED}) - {LASTED}")).await;
+    let began = began.map_err(unreachable)?;
+    let names = format!("{{__name__=~\"{STATE}|{ACTIVE_AT}|ALERTS\"}}");
+    let all = query(prometheus, &names).await.map_err(unreachable)?;
     // The Watchdog alert always fires.
     if all.is_empty() {
         return Err("Prometheus has just started, or runs no alert rules".to_owned());
     }
 
-    let (mut firing, mut seen) = (Vec::new(), Vec::new());
+    let (mut firing, mut ending, mut seen) = (Vec::new(), Vec::new(), Vec::from_iter(&began));
     for series in &all {
-        match series.label("alertstate") {
-            "firing" => firing.push(series),
-            "" if words.are_in(shown(series).values()) => seen.push(series),
+        match (series.label("alertstate"), series.label("alert_state")) {
+            ("firing", _) => firing.push(series),
+            (_, "healthy" | "removed" | "expired") => ending.push(series),
+            ("", "") => seen.push(series),
             _ => {}
         }
     }
-    seen.truncate(MAX_NAMED);
-    seen.retain(|one| !firing.iter().any(|alert| is_of(&one.metric, &alert.metric)));
+    let (mut seen, mut others): (Vec<&Series>, Vec<_>) = seen
+        .into_iter()
+        .partition(|one| words.are_in(shown(&one.metric).values()));
+    others.retain(|one| is_for_a_person(&one.metric));
+    for list in [&mut seen, &mut others] {
+        list.truncate(MAX_NAMED);
+        list.retain(|one| {
+            let mut not_pending = firing.iter().chain(&ending);
+            !not_pending.any(|alert| is_of(&one.metric, &alert.metric))
+        });
+    }
 
     let rules = match seen.is_empty() {
         true => AlertingRules::default(),
         false => prometheus.ask().await.unwrap_or_default(),
     };
-    let firing = firing.into_iter().map(shown);
+    let firing = firing.into_iter().map(|one| shown(&one.metric));
     let firing = firing.filter(|labels| words.are_in(labels.values()));
+    let others = others.into_iter().map(|one| about(&shown(&one.metric)));
     Ok(Named {
         pending: seen.into_iter().map(|one| line(one, &rules)).collect(),
         firing: firing.map(|labels| about(&labels)).collect(),
+        others: others.map(|text| text + " (pending)").collect(),
     })
 }
 
+/// The value of the series is the time at which its fault began.
 fn line(series: &Series, rules: &AlertingRules) -> String {
-    let about = about(&shown(series));
-    let Some(value_ms) = ms(&series.value.1) else {
+    let about = about(&shown(&series.metric));
+    let Some(began_ms) = ms(&series.value.1) else {
         return about;
     };
-    let seen_ms = match series.label("__name__") {
-        LASTED => value_ms,
-        _ => seconds_in_ms(series.value.0).saturating_sub(value_ms),
-    };
+    let seen_ms = seconds_in_ms(series.value.0).saturating_sub(began_ms);
 
     let seen = format!("{about}: seen for {}", span(seen_ms));
     match rules.wait_ms(series).filter(|wait_ms| *wait_ms > seen_ms) {
@@ -99,10 +116,16 @@ fn line(series: &Series, rules: &AlertingRules) -> String {
     }
 }
 
-fn shown(series: &Series) -> Labels {
-    let mut labels = series.metric.clone();
+/// The labels of a series that its alert has too.
+pub(super) fn shown(series: &Labels) -> Labels {
+    let mut labels = series.clone();
     labels.retain(|name, _| !OWN_LABELS.contains(&name.as_str()));
     labels
+}
+
+pub(super) fn is_for_a_person(series: &Labels) -> bool {
+    let name = series.get("alertname").map_or("", String::as_str);
+    name != "Watchdog" && !AlertKind::ForNobody.includes(name)
 }
 
 /// Whether a series belongs to an alert, which may have further labels.
@@ -120,25 +143,29 @@ fn ms(seconds: &str) -> Option<i64> {
 }
 
 #[expect(clippy::cast_possible_truncation, reason = "the cast saturates")]
-fn seconds_in_ms(seconds: f64) -> i64 {
+pub(super) fn seconds_in_ms(seconds: f64) -> i64 {
     (seconds * 1000.0) as i64
 }
 
 impl AlertingRules {
     /// How long the alert of a series waits, if that is the same for all hosts.
     fn wait_ms(&self, series: &Series) -> Option<i64> {
-        let rules = self.groups.iter().flat_map(|group| &group.rules);
-        let mut own = rules.filter(|rule| {
+        let groups = self.groups.iter();
+        let rules = groups.flat_map(|group| group.rules.iter().map(|rule| (rule, group.interval)));
+        let mut own = rules.filter(|(rule, _)| {
             let severity = rule.labels.get(DEFAULT_SEVERITY);
             let severity = severity.or(rule.labels.get("severity"));
             rule.name == series.label("alertname")
                 && severity.is_none_or(|severity| severity == series.label("severity"))
         });
-        let rule = own.next().filter(|_| own.next().is_none())?;
+        let (rule, interval) = own.next().filter(|_| own.next().is_none())?;
 
-        if series.label("__name__") == LASTED {
-            return ms(rule.query.rsplit_once(" >= ")?.1);
-        }
-        Some(seconds_in_ms(rule.duration))
+        let seconds: f64 = match series.label("__name__") {
+            ACTIVE_AT => rule.duration,
+            _ => rule.query.rsplit_once(" >= ")?.1.parse().ok()?,
+        };
+        // It fires in an evaluation.
+        let interval = interval.max(1.0);
+        Some(seconds_in_ms((seconds / interval).ceil() * interval))
     }
 }

@@ -29,6 +29,11 @@ impl Words {
     }
 }
 
+/// The id of a group as the footer of its messages has it.
+pub(crate) fn short_id(group: &str) -> String {
+    group.chars().take(8).collect()
+}
+
 fn has_word(text: &str, word: &str) -> bool {
     let is_of_name = |letter: char| letter.is_alphanumeric() || "-_".contains(letter);
     text.match_indices(word).any(|(start, _)| {

@@ -50,7 +50,7 @@ pub struct Episode {
     pub text: String,
     /// The names of its alerts.
     pub alerts: BTreeSet<String>,
-    /// The disks, datasets or nodes that their rules have listed.
+    /// The places of their texts, and the disks, datasets or nodes that their rules have listed.
     pub subjects: BTreeSet<String>,
     /// The hosts that had the fault, in lower case and without a domain.
     pub hosts: BTreeSet<String>,

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use gjallarhorn_engine::{Severity, Standing};
+use gjallarhorn_engine::{Alert, Labels, Limits, Severity, Standing, parse};
 use rusqlite::{Connection, OptionalExtension as _, Params};
 
 use super::{LedgerError, open_with_episodes};
-use crate::explain::Words;
+use crate::explain::{Words, short_id};
 pub use crate::journal::episode::Episode;
 use crate::journal::episode::from_word;
 use crate::time::{formatted, span};
@@ -152,7 +152,8 @@ impl Episodes {
         found.extend(self.select(sql, [MAX_SEARCHED])?);
         found.retain(|one| {
             let names = [&one.alerts, &one.hosts, &one.subjects];
-            words.are_in(names.into_iter().flatten().chain([&one.text, &one.group]))
+            let others = [&one.text, &one.group, &short_id(&one.group)];
+            words.are_in(names.into_iter().flatten().chain(others))
         });
         if !found.is_empty() {
             return Ok(found);
@@ -171,6 +172,56 @@ impl Episodes {
         let mut statement = self.connection.prepare_cached(sql)?;
         let firing = statement.query_row([fingerprint], |row| row.get(0));
         Ok(firing.optional()?.unwrap_or(false))
+    }
+
+    /// Whether a webhook may have brought the alert that fired in Prometheus with these labels,
+    /// between these times. Labels may have been added or dropped on its way.
+    pub(crate) fn may_have_received(
+        &self,
+        labels: &Labels,
+        from_ms: i64,
+        until_ms: i64,
+    ) -> Result<bool, LedgerError> {
+        let sql = format!(
+            "SELECT fingerprint, MAX(seq)
+             FROM (SELECT * FROM alert WHERE name = ?1 ORDER BY seq DESC LIMIT {MAX_TRIED}) AS one
+             WHERE starts_ms <= ?3 AND (at_ms >= ?2 OR EXISTS (
+                 SELECT 1 FROM episode WHERE grp = one.grp AND seq <= one.seq
+                 AND COALESCE(ended_ms, ?2) >= ?2))
+             GROUP BY fingerprint"
+        );
+        let mut statement = self.connection.prepare_cached(&sql)?;
+        let mut rows = statement.query((labels.get("alertname"), from_ms, until_ms))?;
+
+        let agrees =
+            |(name, value): (&String, &String)| labels.get(name).is_none_or(|own| own == value);
+        while let Some(row) = rows.next()? {
+            let alert = self.alert_in(row.get(1)?, &row.get::<_, String>(0)?)?;
+            if alert.is_none_or(|alert| alert.labels.iter().all(agrees)) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// An alert of the webhook of event `seq`, as long as that is kept.
+    pub(super) fn alert_in(&self, seq: i64, fingerprint: &str) -> rusqlite::Result<Option<Alert>> {
+        let sql = "SELECT body FROM webhook WHERE seq = ? AND length(body) <= ?";
+        let mut statement = self.connection.prepare_cached(sql)?;
+        let body = statement.query_row([seq, MAX_WEBHOOK], |row| row.get::<_, Vec<u8>>(0));
+
+        let body = body.optional()?;
+        let webhook = body.and_then(|body| parse(&body, &Limits::default()).ok());
+        let mut alerts = webhook.into_iter().flat_map(|webhook| webhook.alerts);
+        Ok(alerts.find(|alert| alert.fingerprint == fingerprint))
+    }
+
+    /// The episodes of alerts that go on, the most severe first.
+    pub(crate) fn open_alerts(&self) -> Result<Vec<Episode>, LedgerError> {
+        let mut open = self.going_on(usize::MAX)?;
+        open.retain(|episode| !episode.is_maintenance);
+        open.sort_by_key(|episode| std::cmp::Reverse(episode.severity));
+        Ok(open)
     }
 
     /// The episode of a group that event `seq` began; without `seq`, the latest with this number.

@@ -299,7 +299,7 @@ fn delivery_without_alerts(
 ///
 /// # Errors
 /// [`LedgerError`].
-pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
+pub(crate) fn troubles(directory: &Path) -> Result<String, LedgerError> {
     let connection = open(directory)?;
     // The newest ten thousand are looked through: trouble older than that is for the ledger's JSON.
     let attempts = "SELECT seq, at_ms, target, number, what, ended_ms, outcome, detail, remote FROM
@@ -329,7 +329,7 @@ pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
     );
     lines.sort_by_key(|line| line.seq);
     if lines.is_empty() {
-        return Ok("nothing went wrong lately: every attempt was delivered\n".into());
+        return Ok("nothing went wrong with messages lately: every attempt was delivered\n".into());
     }
     Ok(lines
         .iter()

@@ -1,6 +1,6 @@
 //! Why a person heard of an episode late, or not at all.
 
-use gjallarhorn_engine::{Digest, Kind, Severity};
+use gjallarhorn_engine::{Digest, Kind, Severity, in_past_tense};
 use rusqlite::OptionalExtension as _;
 
 use super::LedgerError;
@@ -123,6 +123,8 @@ impl Episodes {
                 longest.text = format!("a maintenance, which was cut short at {time}");
             } else if longest.kind == "Inhibited" && until_ms != i64::MAX {
                 "another alert explained it".clone_into(&mut longest.text);
+            } else if longest.kind == "Held" && until_ms != i64::MAX {
+                longest.text = in_past_tense(&longest.text);
             }
         }
         Ok(longest)

@@ -520,6 +520,7 @@ fn the_id_of_a_group_is_explained_also_if_no_webhook_brought_it() {
         let told = story.explain(&episode.group).text;
         assert!(told.starts_with(&episode.text), "{told}");
         assert_eq!(told.contains("fired"), !episode.is_maintenance, "{told}");
+        assert_eq!(story.explain(&episode.group[..8]).text, told);
     }
     assert!(!story.explain("").is_found);
 }
@@ -778,4 +779,57 @@ fn a_message_that_the_journal_lacks_so_far_is_said_to_be_sent() {
             "{conclusion}"
         );
     }
+}
+
+#[test]
+fn words_that_name_nothing_get_the_open_alerts() {
+    let mut story = Story::new();
+    assert!(!story.explain("wiki").text.contains("may leave out"));
+
+    story.maintain(0, 60);
+    for number in 1..=7 {
+        story.hear(0, &alert(&format!("pi-{number}"), 0, "fault", 0));
+    }
+    let Explanation { text, is_found } = story.explain("wiki");
+    assert!(!is_found && text.contains("A rule may leave out"), "{text}");
+    assert_eq!(text.matches(": pool tank is lost\n").count(), 5, "{text}");
+    assert!(text.ends_with("  and 2 more\n"), "{text}");
+}
+
+#[test]
+fn the_watchdog_that_reports_an_end_is_no_alert_of_the_episode() {
+    let mut story = Story::new();
+    story.hear(0, &fires(0, 0));
+    let (start, second) = (at(-DAY) / 1000, at(5) / 1000);
+    let evidence =
+        format!("running {second} {start} Watchdog\nhealthy {second} {second} Odin.lan:9100");
+    story.hear(
+        5,
+        &json!({
+            "status": "firing", "startsAt": rfc3339(at(-DAY)), "fingerprint": "dog",
+            "labels": {"alertname": "Watchdog", "severity": "info"},
+            "annotations": {"evidence": evidence},
+        }),
+    );
+
+    let told = story.explain("odin").text;
+    assert!(
+        told.contains("  ended\n") && !told.contains("Watchdog"),
+        "{told}"
+    );
+}
+
+#[test]
+fn a_hold_that_is_over_is_in_the_past_tense() {
+    let mut story = Story::with_relations();
+    story.hear(0, &of_pool("ZfsPoolSuspended", fires(0, 0)));
+    story.deliver_until(1);
+    story.hear(1, &of_pool("ZfsDataErrors", fires(1, 1)));
+    story.hear(1, &of_pool("ZfsPoolSuspended", ends(0, 1)));
+    let now = story.silence();
+    assert!(now.contains("it may end too, so it waits until"), "{now}");
+
+    story.hear(2, &of_pool("ZfsDataErrors", ends(1, 2)));
+    let past = "never rang: its cause had ended and it might end too, so it had to wait until";
+    assert!(story.silence().starts_with(past), "{}", story.silence());
 }

@@ -301,10 +301,12 @@ impl Episodes {
         Ok(steps.into_iter().map(|(step, _)| step).collect())
     }
 
-    /// The alerts that have joined an episode, and those that ended before it.
+    /// The alerts that have joined an episode, and those that ended before it. The Watchdog alert
+    /// may report an end, but is none of them.
     pub(crate) fn changes(&self, episode: &Episode) -> Result<Vec<Step>, LedgerError> {
         let sql = format!(
-            "SELECT seq, at_ms, fingerprint, name, firing FROM alert WHERE seq IN (
+            "SELECT seq, at_ms, fingerprint, name, firing FROM alert
+             WHERE name != 'Watchdog' AND seq IN (
                  SELECT seq FROM (SELECT seq, what FROM decision WHERE grp = ?1 AND seq >= ?2
                                   AND seq < ?3 ORDER BY seq LIMIT {MAX_FIRST})
                  WHERE seq = ?2 OR what IN ('Fired', 'Refired', 'Resolved'))
@@ -315,18 +317,28 @@ impl Episodes {
         let mut rows = statement.query((&episode.group, episode.seq, until))?;
 
         let (mut steps, mut firing) = (Vec::new(), BTreeSet::<String>::new());
-        while let Some(row) = rows.next()? {
+        while steps.len() < MAX_LINES
+            && let Some(row) = rows.next()?
+        {
             let (seq, at_ms, name): (i64, i64, String) = (row.get(0)?, row.get(1)?, row.get(3)?);
-            if row.get(4)? {
-                if firing.insert(row.get(2)?) && seq != episode.seq {
-                    steps.push(Step::new(at_ms, format!("{name} fired too")));
-                }
-            } else if firing.remove(&row.get::<_, String>(2)?) && !firing.is_empty() {
-                steps.push(Step::new(at_ms, format!("{name} ended")));
-            }
+            let (fingerprint, is_firing): (String, bool) = (row.get(2)?, row.get(4)?);
+            let what = match is_firing {
+                true if firing.insert(fingerprint.clone()) && seq != episode.seq => "fired too",
+                false if firing.remove(&fingerprint) && !firing.is_empty() => "ended",
+                _ => continue,
+            };
+
+            // Several alerts of a group have the same name.
+            let alert = self.alert_in(seq, &fingerprint)?;
+            let summary = alert.and_then(|mut alert| alert.annotations.remove("summary"));
+            let parts = summary.as_deref().and_then(|text| text.split_once(": "));
+            let text = match parts.filter(|(place, _)| episode.subjects.contains(*place)) {
+                Some((place, _)) => format!("{place}: {name} {what}"),
+                None => format!("{name} {what}"),
+            };
+            steps.push(Step::new(at_ms, text));
         }
         steps.dedup();
-        steps.truncate(MAX_LINES);
         Ok(steps)
     }
 

@@ -16,6 +16,7 @@ use crate::time::Timestamp;
 
 pub(crate) use asked::{of_alerts, of_group};
 pub(crate) use words::explained_by;
+pub use words::in_past_tense;
 
 /// The end of a hold that only an event ends.
 const NO_END: Timestamp = Timestamp(i64::MAX);

@@ -35,6 +35,26 @@ impl Hold {
     }
 }
 
+/// The [`Held::text`] of a hold that is over. It is not for those that quote a cause or a target.
+pub fn in_past_tense(text: &str) -> String {
+    let past = |word| match word {
+        "comes" => "came",
+        "continues" => "continued",
+        "fires" => "fired",
+        "goes," => "went,",
+        "has" => "had",
+        "is" => "was",
+        "keeps" => "kept",
+        "leads" => "led",
+        "may" => "might",
+        "rings" => "would ring",
+        "seems" => "seemed",
+        "waits" => "had to wait",
+        other => other,
+    };
+    Vec::from_iter(text.split(' ').map(past)).join(" ")
+}
+
 /// The sentence about an alert that has this cause.
 pub(crate) fn explained_by(cause: &str) -> String {
     format!("another alert explains it, as long as that fires: {cause}")

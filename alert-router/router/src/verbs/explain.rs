@@ -7,7 +7,7 @@ use gjallarhorn_client::Method;
 use gjallarhorn_daemon::clock::machine_time;
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_daemon::control::present::{PATH, Present};
-use gjallarhorn_daemon::explain::{Explanation, Question};
+use gjallarhorn_daemon::explain::{Explanation, Question, lately};
 use gjallarhorn_daemon::ledger;
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_install::flags::Options;
@@ -16,14 +16,15 @@ use gjallarhorn_install::outcome::{FAILED, WRONG, exit_code, read_config, report
 use gjallarhorn_service::runtime;
 use url::form_urlencoded::Serializer;
 
-/// Explains the alerts that the words name. Without words, it says what went wrong lately.
+/// Explains the alerts that the words name. Without words, it says what is held, and what went
+/// wrong lately.
 #[must_use]
 pub(crate) fn run(options: &Options, words: &[String]) -> ExitCode {
     let Some(config) = read_config(&options.source()) else {
         return WRONG.into();
     };
     if words.is_empty() {
-        return report(ledger::troubles(&config.state_dir).map_err(Into::into));
+        return report(lately(&config.state_dir).map_err(Into::into));
     }
 
     match runtime::block_on(explain(options, &config, &words.join(" "))) {

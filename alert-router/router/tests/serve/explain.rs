@@ -102,6 +102,12 @@ fn quiet_hours_are_named_everywhere_and_also_without_the_router() {
     router.until("/history", "has not rung: quiet hours");
     let history = router.command(&["history", "--days", "9999"]).1;
     assert!(history.contains("(has not rung: quiet hours"), "{history}");
+    let lately = router.command(&["explain"]).1;
+    let held = "held:\n  odin: pool tank has PoolWorn (has not rung: quiet hours until ";
+    assert!(
+        lately.contains(held) && lately.contains("Open alerts: 1. `explain` with"),
+        "{lately}"
+    );
 
     // The command goes on asking at the address of the router.
     let (child, _) = router.running.as_mut().expect("runs");
@@ -174,36 +180,76 @@ fn so_is_a_target_that_fails() {
     router.until("/history", "has not rung: phone did not take the message");
 }
 
-/// A Prometheus in which two faults wait, one by a rule of this project and one by a plain rule.
-/// The alert about the pool `usb` fires, after a wait of 15 minutes.
-fn prometheus() -> String {
-    let series = |name: &str, alert: &str, pool: &str, value: &str| {
-        let labels = json!({"__name__": name, "alertname": alert, "severity": "warning",
+/// A series about a pool of odin at the second 5000. A function drops the name.
+fn series(name: &str, alert: &str, pool: &str, value: &str) -> Value {
+    let mut labels = json!({"alertname": alert, "severity": "warning",
                             "instance": "odin", "job": "a", "pool": pool});
-        json!({"metric": labels, "value": [5000.0, value], "values": [[5000.0, value]]})
-    };
+    if !name.is_empty() {
+        labels["__name__"] = json!(name);
+    }
+    json!({"metric": labels, "value": [5000.0, value], "values": [[5000.0, value]]})
+}
+
+fn with_label(mut series: Value, name: &str, value: &str) -> Value {
+    series["metric"][name] = json!(value);
+    series
+}
+
+/// A Prometheus in which two faults wait, one by a rule of this project and one by a plain rule.
+/// The alert about the pool `usb` fires, after a wait of 15 minutes. That about `old` ends now.
+fn prometheus() -> String {
     let lasted = "gjallarhorn:alert:lasted";
-    let mut firing = series("ALERTS", "PoolWorn", "usb", "1");
-    firing["metric"]["alertstate"] = json!("firing");
-    let now = [
-        series(lasted, "PoolWorn", "tank", "240"),
-        series(lasted, "PoolWorn", "usb", "2000"),
+    let state = |pool, state| {
+        let series = series("gjallarhorn:alert:state", "PoolWorn", pool, "1");
+        with_label(series, "alert_state", state)
+    };
+    // The sample about `tank` is a minute old.
+    let faults = [
+        ("tank", "180", "4760"),
+        ("usb", "2000", "3000"),
+        ("old", "300", "4700"),
+    ];
+    let since = faults.map(|(pool, _, began)| series("", "PoolWorn", pool, began));
+    let mut now =
+        Vec::from(faults.map(|(pool, seconds, _)| series(lasted, "PoolWorn", pool, seconds)));
+    now.extend([
+        state("tank", "fault"),
+        state("usb", "fault"),
+        state("old", "healthy"),
         series("ALERTS_FOR_STATE", "PoolWorn", "usb", "3900"),
         series("ALERTS_FOR_STATE", "Plain", "tank", "4880"),
-        firing,
-    ];
+        with_label(
+            series("ALERTS", "PoolWorn", "usb", "1"),
+            "alertstate",
+            "firing",
+        ),
+    ]);
     // 2026-01-05 01:55 and 00:00.
     let began = [("usb", "1767578100"), ("tank", "1767571200")];
-    let began = began.map(|(pool, at)| series(lasted, "PoolWorn", pool, at));
+    let began = began.map(|(pool, at)| series("", "PoolWorn", pool, at));
     let rules = json!([
         {"name": "PoolWorn", "query": format!("a and {lasted} >= 900"), "duration": 0},
-        {"name": "Plain", "query": "a >= 1", "duration": 600},
+        {"name": "Plain", "query": "a >= 1", "duration": 550},
     ]);
 
     scrapes::serving(move |head| match head {
-        _ if head.contains("/rules") => json!({"data": {"groups": [{"rules": rules}]}}),
+        _ if head.contains("/rules") => {
+            json!({"data": {"groups": [{"interval": 60, "rules": rules}]}})
+        }
+        _ if head.contains("max_over_time") => json!({"data": {"result": []}}),
         _ if head.contains("/query_range") => json!({"data": {"result": began}}),
-        _ => json!({"data": {"result": now}}),
+        _ if head.contains("timestamp") => json!({"data": {"result": since}}),
+        _ => {
+            let name = |one: &Value| {
+                one["metric"]["__name__"]
+                    .as_str()
+                    .map(|name| name.replace(':', "%3A"))
+            };
+            let asked = now
+                .iter()
+                .filter(|one| name(one).is_some_and(|name| head.contains(&name)));
+            json!({"data": {"result": Vec::from_iter(asked)}})
+        }
     })
 }
 
@@ -221,9 +267,14 @@ fn a_subject_without_an_alert_has_what_is_pending_or_that_nothing_is() {
 
     for (word, code, part) in [
         ("usb", 0, "Firing in Prometheus:\n  PoolWorn, "),
-        ("usb", 0, "Nothing is pending"),
+        ("usb", 0, "No such alert is pending"),
+        ("old", 1, "No such alert is pending"),
         ("thor", 1, "knows no alert with these words: thor\n"),
-        ("thor", 1, "Nothing is pending"),
+        (
+            "thor",
+            1,
+            "other alerts explains:\n  PoolWorn, instance odin, pool tank, severity warning (pending)\n  Plain, ",
+        ),
     ] {
         let (exit, text) = router.command(&["explain", word]);
         assert!(exit == Some(code) && text.contains(part), "{text}");
@@ -292,4 +343,100 @@ fn a_start_of_the_router_is_the_reason_for_a_late_arrival() {
     let router = Router::with_token("");
     send(&router, "PoolWorn", "warning", "tank", "firing", 10);
     router.until("/history", "after it fired: the router did not run until ");
+}
+
+#[test]
+fn an_alert_that_fired_only_in_prometheus_is_told_with_its_times() {
+    let now = jiff::Timestamp::now().as_second();
+    let fired = move |pool: &str, minutes_ago: &[i64]| {
+        let mut series = with_label(series("", "PoolWorn", pool, "1"), "alertstate", "firing");
+        let values = minutes_ago.iter().map(|ago| json!([now - ago * 60, "1"]));
+        series["values"] = values.collect();
+        series
+    };
+    let prometheus = scrapes::serving(move |head| {
+        let all = [("tank", &[90, 89, 87, 30, 29][..]), ("usb", &[30, 29])];
+        let result = match head {
+            _ if head.contains("timestamp") => Vec::new(),
+            _ if head.contains("max_over_time") => {
+                let asked = all
+                    .iter()
+                    .filter(|(pool, _)| head.contains("1d") || head.contains(pool));
+                asked.map(|(pool, minutes)| fired(pool, minutes)).collect()
+            }
+            _ => vec![
+                json!({"metric": {"alertname": "Watchdog", "alertstate": "firing"}, "value": [1, "1"]}),
+            ],
+        };
+        json!({"data": {"result": result}})
+    });
+    let router = Router::with_token(&format!("prometheus: {prometheus}\n"));
+    send(&router, "PoolWorn", "warning", "usb", "firing", 10);
+    router.until("/history", "pool usb");
+
+    let (code, text) = router.command(&["explain", "tank"]);
+    assert!(
+        code == Some(0) && text.contains("never reached the router"),
+        "{text}"
+    );
+    let lines = Vec::from_iter(text.lines().filter(|line| line.contains("pool tank")));
+    assert_eq!(lines.len(), 2, "{text}");
+    let clock = |ago: i64| gjallarhorn_daemon::time::formatted((now - ago * 60) * 1000, "%H:%M");
+    for (line, (from, until)) in lines.iter().zip([(31, 29), (91, 87)]) {
+        assert!(
+            line.contains(&format!("{} to ", clock(from))) && line.ends_with(&clock(until)),
+            "{text}"
+        );
+    }
+
+    let text = router.command(&["explain", "usb"]).1;
+    assert!(
+        !text.contains("never reached") && text.starts_with("odin: pool usb"),
+        "{text}"
+    );
+    let page = router.ask("GET", "/history?host=thor", "").1;
+    assert!(
+        page.contains("fired only in Prometheus") && page.contains("explain thor"),
+        "{page}"
+    );
+}
+
+#[test]
+fn each_ups_of_a_message_is_found_and_named_after_its_end() {
+    let router = Router::with_token("");
+    let tell = |statuses: [&str; 2]| {
+        let alerts = ["desk", "rack"].into_iter().zip(statuses).map(|(ups, status)| {
+            json!({
+                "status": status, "startsAt": "2026-01-05T02:10:00Z", "fingerprint": ups,
+                "endsAt": if status == "resolved" { "2026-01-05T02:20:00Z" } else { "0001-01-01T00:00:00Z" },
+                "labels": {"alertname": "MainsLost", "severity": "critical", "ups": ups},
+                "annotations": {"summary": format!("{ups}: power cut, on battery"),
+                                "evidence": format!("fault 1767579600 1767579600 {ups}")},
+            })
+        });
+        let body = json!({"groupKey": "mains", "alerts": Vec::from_iter(alerts)}).to_string();
+        assert_eq!(
+            router.ask_with("POST", "/v1/alertmanager", TOKEN, &body).0,
+            200
+        );
+    };
+    let until = |part: &str| {
+        let ends = Instant::now() + LOAD_TIMEOUT;
+        loop {
+            let text = router.command(&["explain", "rack", "power"]).1;
+            if text.contains(part) {
+                return;
+            }
+            assert!(Instant::now() < ends, "{part} is not in {text}");
+            std::thread::sleep(PAUSE);
+        }
+    };
+
+    tell(["firing", "firing"]);
+    router.until("/history", "also rack");
+    tell(["firing", "resolved"]);
+    router.until("/history", "desk: power cut\n");
+    until("  rack: power cut (over)\n");
+    tell(["resolved", "resolved"]);
+    until("  rack: MainsLost ended\n");
 }
