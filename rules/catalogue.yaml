@@ -2017,7 +2017,7 @@ alerts:
       NODE: host_name
     rules:
     - severity: warning
-      wait: 900
+      wait: 960
   NodeNotReady:
     set: essential
     file: microk8s
@@ -2328,7 +2328,7 @@ alerts:
       NODE: host_name
     rules:
     - severity: warning
-      wait: 60
+      wait: 120
       observed: |-
         label_join(
           # The fault.
@@ -3481,7 +3481,7 @@ alerts:
       threshold: clamp_min(min(quorum_store_size_bytes{@}) * ${percent} / 100, ${mebibytes} * 2^20)
     rules:
     - severity: warning
-      wait: 600
+      wait: 660
       observed: |-
         label_join(
           # The fault.
@@ -3769,7 +3769,7 @@ alerts:
     tile: too few voters
     rules:
     - severity: warning
-      wait: 900
+      wait: 960
       observed: |-
         label_join(
           # The fault.

@@ -18,7 +18,7 @@ step() { # NAME COMMAND...
 
 # `set -e` has no effect in the functions of the steps, so commands are joined with &&.
 rules() {
-  tests/rig/peers/peer.sh promtool check rules rules/essential/*.yaml rules/house/*.yaml rules/optional/*.yaml rules/plain/*/*.yaml &&
+  tests/rig/peers/peer.sh promtool check rules --lint-fatal rules/essential/*.yaml rules/house/*.yaml rules/optional/*.yaml rules/plain/*/*.yaml &&
     printf '%s\n' rules/tests/*.yaml | xargs -P "$(nproc)" -n 1 tests/rig/peers/peer.sh promtool test rules &&
     deploy/alertmanager/test.sh
 }

@@ -12,6 +12,7 @@ groups:
     expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:current
     expr: |-
@@ -20,6 +21,7 @@ groups:
     labels:
       alert_group: gjallarhorn-datastore
       alert_state: open
+      alert_urgent: ''
 
   - record: gjallarhorn:held
     expr: |-
@@ -35,6 +37,7 @@ groups:
       or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"})
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:last
     expr: |-
@@ -42,6 +45,7 @@ groups:
       + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   # LeaderFlapping, from rules/source/essential/datastore.yaml
   - record: gjallarhorn:check
@@ -143,6 +147,7 @@ groups:
     labels:
       alert_group: gjallarhorn-datastore
       alert_state: removed
+      alert_urgent: ''
 
   - record: gjallarhorn:fault
     expr: |-
@@ -164,6 +169,7 @@ groups:
       "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:observed
     expr: |-
@@ -190,6 +196,7 @@ groups:
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:labels
     expr: |-
@@ -197,6 +204,7 @@ groups:
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:lasted
     expr: |-
@@ -214,6 +222,7 @@ groups:
       or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:value
     expr: |-
@@ -224,6 +233,7 @@ groups:
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:state
     expr: |-
@@ -242,6 +252,7 @@ groups:
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
@@ -251,6 +262,7 @@ groups:
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:evaluated
     expr: vector(time())
@@ -274,6 +286,7 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-datastore
+      alert_urgent: ''
 
   # LeaderFlapping, from rules/source/essential/datastore.yaml
   - alert: LeaderFlapping

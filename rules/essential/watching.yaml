@@ -12,6 +12,7 @@ groups:
     expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:current
     expr: |-
@@ -20,6 +21,7 @@ groups:
     labels:
       alert_group: gjallarhorn-watching
       alert_state: open
+      alert_urgent: ''
 
   - record: gjallarhorn:held
     expr: |-
@@ -35,6 +37,7 @@ groups:
       or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:last
     expr: |-
@@ -42,6 +45,7 @@ groups:
       + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   # SourceBlocked, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
@@ -190,6 +194,7 @@ groups:
     labels:
       alert_group: gjallarhorn-watching
       alert_state: removed
+      alert_urgent: ''
 
   - record: gjallarhorn:fault
     expr: |-
@@ -211,6 +216,7 @@ groups:
       "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:observed
     expr: |-
@@ -237,6 +243,7 @@ groups:
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:labels
     expr: |-
@@ -244,6 +251,7 @@ groups:
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:lasted
     expr: |-
@@ -261,6 +269,7 @@ groups:
       or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:value
     expr: |-
@@ -271,6 +280,7 @@ groups:
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:state
     expr: |-
@@ -289,6 +299,7 @@ groups:
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
@@ -298,6 +309,7 @@ groups:
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:evaluated
     expr: vector(time())
@@ -321,6 +333,7 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-watching
+      alert_urgent: ''
 
   # SourceBlocked, from rules/source/essential/watching.yaml
   - alert: SourceBlocked
@@ -388,7 +401,7 @@ groups:
     annotations:
       action: |-
         {{ if $labels.instance }}Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
-        {{- else }}See which rules are missing: `sudo gjallarhorn-router check`.{{ end }}
+        {{- else }}Restore their file or PrometheusRule. The runbook has the steps.{{ end }}
       condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
       description: |-
         {{ if $labels.instance }}Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.

@@ -202,7 +202,7 @@ groups:
 
   # NodeNotConform, from rules/source/optional/node.yaml
   - alert: NodeNotConform
-    expr: gjallarhorn:alert:value{alertname="NodeNotConform"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="NodeNotConform"} and gjallarhorn:alert:lasted >= 960
     labels:
       alert_group: ''
       alert_id: ''

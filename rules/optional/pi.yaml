@@ -12,6 +12,7 @@ groups:
     expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:current
     expr: |-
@@ -20,6 +21,7 @@ groups:
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_state: open
+      alert_urgent: ''
 
   - record: gjallarhorn:held
     expr: |-
@@ -35,6 +37,7 @@ groups:
       or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"})
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:last
     expr: |-
@@ -42,6 +45,7 @@ groups:
       + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   # PiResetByPower, from rules/source/optional/pi.yaml
   - record: gjallarhorn:check
@@ -68,6 +72,7 @@ groups:
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_state: removed
+      alert_urgent: ''
 
   - record: gjallarhorn:fault
     expr: |-
@@ -89,6 +94,7 @@ groups:
       "alert_key", "$1$2", "alert_key", "(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:observed
     expr: |-
@@ -115,6 +121,7 @@ groups:
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:labels
     expr: |-
@@ -122,6 +129,7 @@ groups:
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:lasted
     expr: |-
@@ -139,6 +147,7 @@ groups:
       or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:value
     expr: |-
@@ -149,6 +158,7 @@ groups:
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:state
     expr: |-
@@ -167,6 +177,7 @@ groups:
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
@@ -176,6 +187,7 @@ groups:
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   - record: gjallarhorn:alert:evaluated
     expr: vector(time())
@@ -199,6 +211,7 @@ groups:
       "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
     labels:
       alert_group: gjallarhorn-pi-optional
+      alert_urgent: ''
 
   # PiResetByPower, from rules/source/optional/pi.yaml
   - alert: PiResetByPower
@@ -630,7 +643,7 @@ groups:
 
   # PiSamplerStale, from rules/source/optional/pi.yaml
   - alert: PiSamplerStale
-    expr: gjallarhorn:alert:value{alertname="PiSamplerStale"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="PiSamplerStale"} and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''

@@ -57,7 +57,7 @@ groups:
           gjallarhorn:last{alertname="VoterNotPromoted"}
           and on (cluster) max by (cluster) (quorum_voters_online) < 3
         )
-        and on (cluster) gjallarhorn:held{alertname="VoterNotPromoted"} >= 900,
+        and on (cluster) gjallarhorn:held{alertname="VoterNotPromoted"} >= 960,
         "alert_id", "/", "cluster"
       )
       # The data that shows health.
@@ -229,7 +229,7 @@ groups:
 
   # VoterNotPromoted, from rules/source/optional/quorum.yaml
   - alert: VoterNotPromoted
-    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"} and gjallarhorn:alert:lasted >= 960
     labels:
       alert_group: ''
       alert_id: ''
@@ -245,7 +245,7 @@ groups:
 
   # StoreDiskLow, from rules/source/optional/quorum.yaml
   - alert: StoreDiskLow
-    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"} and gjallarhorn:alert:lasted >= 660
     labels:
       alert_group: ''
       alert_id: ''

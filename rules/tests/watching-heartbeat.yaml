@@ -49,7 +49,7 @@ tests:
             exp_annotations:
               summary: "prometheus: rules in gjallarhorn-backup have stopped. Load them again"
               over: "prometheus: gjallarhorn-backup, failing rules alert cleared"
-              action: "See which rules are missing: `sudo gjallarhorn-router check`."
+              action: Restore their file or PrometheusRule. The runbook has the steps.
               description: Their file or PrometheusRule is gone or was refused, so their alerts cannot fire.
               condition: increase(prometheus_rule_evaluation_failures_total[3m]) > 0
               evidence: "fault 1140 1140 RulesFailing/warning///gjallarhorn-backup\ninterval 60"

@@ -154,6 +154,18 @@ fn group(group: &source::Group) -> Result<Group> {
     }
 
     rules.splice(..0, memory.before);
+
+    // promtool reports rules with the same name and labels as duplicates. An empty label reaches no
+    // series.
+    if group.is_urgent {
+        let is_in_both = |rule: &&mut Rule| {
+            rule.labels.get("alert_group") == Some(&group.name)
+                && !rule.labels.contains_key("alertname")
+        };
+        for rule in rules.iter_mut().filter(is_in_both) {
+            rule.labels.insert("alert_urgent".to_owned(), String::new());
+        }
+    }
     Ok(Group {
         name: group.part_name(),
         interval: (!group.is_urgent).then(|| source::Span(INTERVAL).duration()),

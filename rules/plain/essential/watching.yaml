@@ -304,7 +304,7 @@ groups:
     annotations:
       action: |-
         {{ if $labels.instance }}Find the error on the rules page of Prometheus, or with `sudo journalctl -u prometheus`.
-        {{- else }}See which rules are missing: `sudo gjallarhorn-router check`.{{ end }}
+        {{- else }}Restore their file or PrometheusRule. The runbook has the steps.{{ end }}
       description: |-
         {{ if $labels.instance }}Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
         {{- else }}Their file or PrometheusRule is gone or was refused, so their alerts cannot fire.{{ end }}

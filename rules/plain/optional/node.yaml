@@ -6,7 +6,7 @@ groups:
   # NodeNotConform, from rules/source/optional/node.yaml
   - alert: NodeNotConform
     expr: node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0
-    for: 15m
+    for: 16m
     labels:
       severity: warning
     annotations:

@@ -113,7 +113,7 @@ groups:
         timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
         - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
       ) > 30
-    for: 1m
+    for: 2m
     labels:
       severity: warning
     annotations:

@@ -9,7 +9,7 @@ groups:
       max by (cluster) (quorum_members_online{role="standby"}) > 0
       and on (cluster)
       max by (cluster) (quorum_voters_online) < 3
-    for: 15m
+    for: 16m
     labels:
       severity: warning
     annotations:
@@ -25,7 +25,7 @@ groups:
       quorum_store_free_bytes < 256 * 2^20
       or
       quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes
-    for: 10m
+    for: 11m
     labels:
       severity: warning
     annotations:

@@ -11,16 +11,14 @@ groups:
     rules:
       # For Kubernetes nodes that are set up by hand: settings that Raspberry Pi OS leaves off, and kernels changed by an update.
       - alert: NodeNotConform
-        for: 15m
+        # A minute more than its cause, which is in another group.
+        for: 16m
         expr: node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0
         identity: [job, instance, check]
         healthy: node_conformity_ok
         removed: ${check_ignored}
         tile: is not set up for Kubernetes
         placeholders: {NODE: host_name}
-        router:
-          # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 90s}]
         labels:
           severity: warning
         annotations:

@@ -225,7 +225,8 @@ groups:
         # The age at the time of the scrape, which may be minutes ago.
         numbers: {seconds: 30}
         settings: {threshold: seconds, limits: {seconds: 5 to 3600 seconds without a sample}}
-        for: 1m
+        # A minute more than its cause, which is in another group.
+        for: 2m
         expr: |-
           max by (job, instance, role, source) (
             timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
@@ -236,8 +237,6 @@ groups:
         tile: voltage drops are not counted
         placeholders: {NODE: host_name}
         router:
-          # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 90s}]
           explained_by:
             - {alerts: [SourceBlocked, SourceLost], same: [instance, role, source]}
             - {alerts: [SourceStale], same: [instance, role, source]}

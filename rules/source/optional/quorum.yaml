@@ -11,7 +11,8 @@ groups:
       # For four nodes or more: a standby that is not promoted usually has a different certificate.
       - alert: VoterNotPromoted
         # No shorter than HaNotEnabled and QuorumNoTolerance, which explain it.
-        for: 15m
+        # A minute more than its cause, which is in another group.
+        for: 16m
         expr: |-
           max by (cluster) (quorum_members_online{role="standby"}) > 0
           and on (cluster)
@@ -23,8 +24,6 @@ groups:
         healthy: quorum_voters_online and on (cluster) quorum_members_online
         tile: too few voters
         router:
-          # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 90s}]
           explained_by:
             - {alerts: [QuorumNoTolerance], same: [cluster]}
             - {alerts: [HaNotEnabled], same: [cluster]}
@@ -50,7 +49,8 @@ groups:
           limits: {mebibytes: 16 to 100000 MiB left, percent: 1 to 50 % left}
           hint: It fires if one of them is reached
         # As long as VoterLagging, which explains it.
-        for: 10m
+        # A minute more than its cause, which is in another group.
+        for: 11m
         expr: |-
           quorum_store_free_bytes < ${mebibytes} * 2^20
           or
@@ -66,8 +66,6 @@ groups:
           value: min(quorum_store_free_bytes{@})
           threshold: clamp_min(min(quorum_store_size_bytes{@}) * ${percent} / 100, ${mebibytes} * 2^20)
         router:
-          # Its cause waits as long, in another group.
-          waits_for_cause: [{for: 90s}]
           explained_by:
             - {alerts: [VoterLagging], same: [cluster, instance]}
         labels:

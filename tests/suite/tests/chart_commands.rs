@@ -19,7 +19,8 @@ const EVERYTHING: &str =
     "backup.enabled=true,monitoring.rules.other_exporters={all},monitoring.rules.optional={all}";
 /// They follow a sentence that names the packages, or are about runs that only the program on a
 /// host can record.
-const FOR_PACKAGES: [&str; 7] = [
+const FOR_PACKAGES: [&str; 8] = [
+    "gjallarhorn-router alerts apply",
     "systemctl reload prometheus",
     "gjallarhorn-exporter run ",
     "sudo gjallarhorn-exporter setup",

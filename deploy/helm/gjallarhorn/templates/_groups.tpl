@@ -3,28 +3,33 @@ Each group of a rule file has its own copy of the rules that remember alerts. To
 copy, as in `joined.rs` of common/rules. The urgent alerts are one group. The others make three, because `kubectl apply` takes no object
 above 256 KiB. An alert is in the same group as a cause that waits as long, so that it does not fire first.
 
-Sets each of `paths` in `into` to its groups. Four files have one, and the others have none. Their objects stay, because `kubectl apply`
-and Argo CD would not delete them, with the rules that they had before.
+Sets each of `paths` in `into` to its groups. One file of each joined group has it, and the others have none. Their objects stay, because
+`kubectl apply` and Argo CD would not delete them, with the rules that they had before. Files that a value adds make a group for each folder.
 */}}
 {{- define "gjallarhorn.groups" }}
-{{- $bundles := dict }}{{ $alertsOf := dict }}
+{{- $bundles := dict }}{{ $owners := dict }}{{ $alertsOf := dict }}
 {{- range $path := sortAlpha .paths }}
 {{- $_ := set $.into $path list }}
 {{- range ($.root.Files.Get $path | fromYaml).groups }}
-{{- $file := "smart" }}
-{{- if hasSuffix "-urgent" .name }}{{ $file = "zfs" }}
-{{- else if regexMatch "^files/rules/(backup|datasets|zfs)" $path }}{{ $file = "backup" }}
-{{- else if regexMatch "^files/rules/(datastore|host-health|house|microk8s|node|quorum|watching)" $path }}{{ $file = "watching" }}
+{{- $name := dir $path }}
+{{- if hasSuffix "-urgent" .name }}{{ $name = "files/rules/zfs.yaml" }}
+{{- else if regexMatch "^files/rules/(backup|datasets|zfs)" $path }}{{ $name = "files/rules/backup.yaml" }}
+{{- else if regexMatch "^files/rules/(datastore|host-health|house|microk8s|node|quorum|watching)" $path }}{{ $name = "files/rules/watching.yaml" }}
+{{- else if regexMatch "^files/house-rules/(certificates|disks|gitops|ipmi|stores)" $path }}{{ $name = "files/rules" }}
 {{- end }}
-{{- $_ := set $bundles $file (append (get $bundles $file | default list) .) }}
+{{- $_ := set $bundles $name (append (get $bundles $name | default list) .) }}
+{{- /* A bundle is in the file of its name, or in the last one of its folder. */}}
+{{- if and (or (eq $name $path) (eq $name (dir $path))) (ne (dig $name "path" "" $owners) $path) }}
+{{- $_ = set $owners $name (dict "path" $path "name" .name) }}
+{{- end }}
 {{- $names := list }}{{ range .rules }}{{ with .alert }}{{ $names = append $names . }}{{ end }}{{ end }}
 {{- $_ = set $alertsOf .name $names }}
 {{- end }}
 {{- end }}
-{{- range $file, $parts := $bundles }}
-{{- $group := dict "name" (print "gjallarhorn-" $file (ternary "-urgent" "" (eq $file "zfs"))) }}
-{{- include "gjallarhorn.groups.join" (dict "into" $group "parts" $parts "alertsOf" $alertsOf) }}
-{{- $_ := set $.into (printf "files/rules/%s.yaml" $file) (list $group) }}
+{{- range $name, $owner := $owners }}
+{{- $group := dict "name" $owner.name }}
+{{- include "gjallarhorn.groups.join" (dict "into" $group "parts" (get $bundles $name) "alertsOf" $alertsOf) }}
+{{- $_ := set $.into $owner.path (list $group) }}
 {{- end }}
 {{- end }}
 

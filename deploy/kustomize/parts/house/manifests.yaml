@@ -40,4 +40,366 @@ metadata:
     app.kubernetes.io/version: 0.7.0
     release: kube-prometheus-stack
 spec:
-  groups: []
+  groups:
+    -
+      interval: 1m
+      name: gjallarhorn-house-watchers
+      rules:
+      - expr: |
+          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+        labels: {}
+        record: gjallarhorn:alert:open
+      - expr: |
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1d])and gjallarhorn:alert:open)
+        labels:
+          alert_state: open
+        record: gjallarhorn:current
+      - expr: |
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1d])and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
+      - expr: |
+          label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)")
+        record: gjallarhorn:term:ready_pods
+      - expr: |
+          label_join(max by(instance)(label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}==0)unless on(node)kube_node_spec_unschedulable==1,"instance","$1","node","(.+)")),"alert_id","/","instance")or gjallarhorn:current{alertname="KubeNodeDown"}and on(instance)(label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")==1)
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: KubeNodeDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(instance,condition)(label_replace(max by(node,condition)(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"})==1,"instance","$1","node","(.+)")),"alert_id","/","instance","condition")or gjallarhorn:current{alertname="KubeNodeEvicting"}and on(instance,condition)(label_replace(max by(node,condition)(kube_node_status_condition{status="true"})unless on(node,condition)kube_node_status_condition{status="unknown"}==1,"instance","$1","node","(.+)"))
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: KubeNodeEvicting
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas>0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas>0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled>0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")or(label_replace(gjallarhorn:current{alertname="AppDown"}>=900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"}<105,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)(gjallarhorn:term:ready_pods>0)unless on(namespace,app)(resets((gjallarhorn:term:ready_pods)[10m:15s])>0 and min_over_time((gjallarhorn:term:ready_pods)[3m:15s])==0 or resets((gjallarhorn:term:ready_pods)[1h:1m])>=3 and avg_over_time((gjallarhorn:term:ready_pods>bool 0)[1h:1m])<0.5 and min_over_time((gjallarhorn:term:ready_pods)[15m:1m])==0)
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: AppDown
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(namespace,app)(label_replace(kube_deployment_status_condition{condition="Progressing",status="false"}==1,"app","$1","deployment","(.+)")),"alert_id","/","namespace","app")or gjallarhorn:current{alertname="AppUpdateFailed"}and on(namespace,app)(label_replace(kube_deployment_status_condition{condition="Progressing"},"app","$1","deployment","(.+)"))
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: AppUpdateFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and on(namespace,pod)(increase(kube_pod_container_status_restarts_total[15m])>0 and on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: AppOutOfMemory
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0)<5/100 and kubelet_volume_stats_available_bytes<10*2^30)unless on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))or on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0)<1.2*5/100 and kubelet_volume_stats_available_bytes<1.2*10*2^30))and on(namespace,persistentvolumeclaim)gjallarhorn:held{alertname="VolumeFull"}>=300,"alert_id","/","namespace","persistentvolumeclaim")or gjallarhorn:current{alertname="VolumeFull"}and on(namespace,persistentvolumeclaim)(kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: VolumeFull
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(namespace,cronjob)((kube_cronjob_status_last_schedule_time>kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time)unless kube_cronjob_spec_suspend==1)unless(max by(namespace,cronjob)(kube_cronjob_status_active>0 and time()-kube_cronjob_status_last_schedule_time<64800)unless max by(namespace,cronjob)(gjallarhorn:held{alertname="CronJobFailing"}or changes(kube_cronjob_status_last_schedule_time[6h])>1)),"alert_id","/","namespace","cronjob")or gjallarhorn:current{alertname="CronJobFailing"}and on(namespace,cronjob)(kube_cronjob_status_last_successful_time>=kube_cronjob_status_last_schedule_time)
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: CronJobFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))/sum(rate(coredns_dns_responses_total[5m]))>10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))>0.2,"alert_id","/")or gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total and on()coredns_dns_responses_total offset 3m)
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alertname: ClusterDnsFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          gjallarhorn:current{alertname=~"AppDown|AppUpdateFailed"}and on()kube_deployment_spec_replicas unless on(namespace,app)(label_replace(kube_deployment_spec_replicas,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_replicas,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_desired_number_scheduled,"app","$1","daemonset","(.+)"))>0 or gjallarhorn:current{alertname=~"CronJobFailing"}and on()kube_pod_info unless on(namespace,cronjob)kube_cronjob_spec_suspend==0 or gjallarhorn:current{alertname=~"VolumeFull"}and on()kube_pod_info unless on(namespace,persistentvolumeclaim)kube_persistentvolumeclaim_info or gjallarhorn:current{alertname=~"AppOutOfMemory"}and on()kube_pod_info unless on(namespace,pod)kube_pod_info or gjallarhorn:current{alertname=~"KubeNodeDown"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"KubeNodeEvicting"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")unless on(instance)label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"ClusterDnsFailing"}and on()up unless on()(up and on(job)present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+          alert_state: removed
+        record: gjallarhorn:check
+      - expr: |
+          label_join(min by(job,instance)(prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful)==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ConfigRejected"}and on(job,instance)(prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful)
+        labels:
+          alert_group: gjallarhorn-house-watchers
+          alertname: ConfigRejected
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_join(max by(job,instance)(up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"})==0 unless on(job)up{job=~"kubelet|apiserver"}==1 or on(job,instance)(up==0)and on(job,instance)gjallarhorn:held{alertname="ScrapeFailing"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ScrapeFailing"}and on(job,instance)(up)
+        labels:
+          alert_group: gjallarhorn-house-watchers
+          alertname: ScrapeFailing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","chip","name","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+        labels: {}
+        record: gjallarhorn:fault
+      - expr: |
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+        labels: {}
+        record: gjallarhorn:alert:observed
+      - expr: |
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="fault"}[1ms])^0*time()-86400
+        labels: {}
+        record: gjallarhorn:labels
+      - expr: |
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)",alert_state="fault"}[1ms])))
+        labels: {}
+        record: gjallarhorn:alert:lasted
+      - expr: |
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+        labels: {}
+        record: gjallarhorn:alert:value
+      - expr: |
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"},"alert_state","no_data","","")
+        labels: {}
+        record: gjallarhorn:alert:state
+      - expr: |
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}
+        labels: {}
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-kubernetes
+        record: gjallarhorn:alert:evaluated
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house-watchers
+        record: gjallarhorn:alert:evaluated
+      - expr: |
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+        labels: {}
+        record: gjallarhorn:evidence
+      - alert: KubeNodeDown
+        annotations:
+          action: 'Check whether the host is up: `ping {{$labels.instance}}`. If it is,
+            see why: `kubectl describe node {{$labels.instance}}`.'
+          condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"}
+            == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1",
+            "node", "(.+)"))
+          description: Kubernetes starts the pods on other nodes, except those with a volume
+            on this one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.instance}}: lost node alert cleared'
+          runbook_url: /runbooks/KubeNodeDown
+          summary: '{{$labels.instance}}: Kubernetes has lost this node, its pods do not
+            run. Check power and network'
+        expr: |
+          gjallarhorn:alert:value{alertname="KubeNodeDown"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: KubeNodeEvicting
+        annotations:
+          action: 'See which pods were stopped: `kubectl get pods -A --field-selector status.phase=Failed`.
+            {{if eq $labels.condition "DiskPressure"}}Then free space on the node.{{else}}Then
+            give the largest app a limit.{{end}}'
+          condition: max by (instance, condition) (label_replace(max by (node, condition)
+            (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"})
+            == 1, "instance", "$1", "node", "(.+)"))
+          description: The node has less {{if eq $labels.condition "DiskPressure"}}disk
+            space{{else}}memory{{end}} left than Kubernetes keeps in reserve. The stopped
+            pods start elsewhere, and the next node may be full soon.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeEvicting",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.instance}}: full {{if eq $labels.condition "DiskPressure"}}disk{{else}}memory{{end}},
+            stopped pods alert cleared'
+          runbook_url: /runbooks/KubeNodeEvicting
+          summary: '{{$labels.instance}}: Kubernetes stops pods on this node, because its
+            {{if eq $labels.condition "DiskPressure"}}disk is full. Delete files{{else}}memory
+            is full. Move an app away{{end}}'
+        expr: |
+          gjallarhorn:alert:value{alertname="KubeNodeEvicting"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: AppDown
+        annotations:
+          action: '`kubectl -n {{$labels.namespace}} get pods`, then `kubectl -n {{$labels.namespace}}
+            describe pod NAME`: the last lines say why it does not run.'
+          condition: kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready
+            == 0 or kube_daemonset_status_number_available == 0
+          description: None of its pods is ready, so nobody can use it.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          nodes: |-
+            {{$pods:=printf `namespace=%q,pod=~"%s-([0-9]+|[a-z0-9]+-[a-z0-9]{5})"` $labels.namespace $labels.app}}{{range
+            query (printf `group by(node)(last_over_time(kube_pod_info{%s}[7d])and on(pod)last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d]))and on(node)(min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m])==0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m])==1 or max_over_time(kube_node_spec_unschedulable[15m])==1)` $pods $pods)}}{{.Labels.node}} {{end}}
+          over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
+          runbook_url: /runbooks/AppDown
+          summary: |-
+            {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with
+            query (printf `topk(1,count by(reason)(kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"}==1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end}}. Run kubectl -n {{$labels.namespace}} get pods
+        expr: gjallarhorn:alert:value{alertname="AppDown"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: AppUpdateFailed
+        annotations:
+          action: 'See why the new pod does not start: `kubectl -n {{$labels.namespace}}
+            get pods`. Then fix it, or go back to the old version as the runbook says.'
+          condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"}
+            == 1, "app", "$1", "deployment", "(.+)"))
+          description: Nobody notices yet. If the old pod stops, for example at a reboot,
+            the app is down.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppUpdateFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.namespace}}/{{$labels.app}}: failed update alert cleared'
+          runbook_url: /runbooks/AppUpdateFailed
+          summary: '{{$labels.namespace}}/{{$labels.app}}: the new version does not start,
+            the old one still runs. Run kubectl -n {{$labels.namespace}} get pods'
+        expr: |
+          gjallarhorn:alert:value{alertname="AppUpdateFailed"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: AppOutOfMemory
+        annotations:
+          action: |-
+            {{range
+            printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Compare its use with its limit: `kubectl -n {{$labels.namespace}} top pod {{$labels.pod}}`. Then raise `resources.limits.memory`.
+          condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring
+            (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}
+            == 1
+          description: Kubernetes has started it again. If it always needs that much, this
+            repeats.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppOutOfMemory",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" ""
+            $labels.pod}}: out of memory alert cleared'
+          runbook_url: /runbooks/AppOutOfMemory
+          summary: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$"
+            "" $labels.pod}}: was killed, it needs more memory than its limit. Raise the
+            limit'
+        expr: gjallarhorn:alert:value{alertname="AppOutOfMemory"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: VolumeFull
+        annotations:
+          action: Delete something in the app, or enlarge the claim as the runbook says.
+          condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
+            < 5
+          description: A database on a full volume stops, and may not start again before
+            there is space.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: full volume alert
+            cleared'
+          runbook_url: /runbooks/VolumeFull
+          summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is {{range
+            query (printf "vector(100 - %f)" $value)}}{{printf "%.0f" .Value}}{{end}} %
+            full, its app stops next. Make it larger'
+        expr: gjallarhorn:alert:value{alertname="VolumeFull"}and gjallarhorn:alert:lasted>=300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: CronJobFailing
+        annotations:
+          action: 'Read the log of the last run: `kubectl -n {{$labels.namespace}} get jobs`,
+            then `kubectl -n {{$labels.namespace}} logs job/NAME`.'
+          condition: kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time
+          description: This CronJob was started, and has not succeeded since.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CronJobFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.namespace}}/{{$labels.cronjob}}: failing job alert cleared'
+          runbook_url: /runbooks/CronJobFailing
+          summary: |-
+            {{$labels.namespace}}/{{$labels.cronjob}}:{{with
+            query (printf `(time()-max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q}))/3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end}}. Run kubectl -n {{$labels.namespace}} get jobs
+        expr: |
+          gjallarhorn:alert:value{alertname="CronJobFailing"}and gjallarhorn:alert:lasted>=21600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ClusterDnsFailing
+        annotations:
+          action: 'Read the log: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail
+            50`. Most often the server that it forwards to does not respond.'
+          condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))
+            / sum(rate(coredns_dns_responses_total[5m])) > 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))
+            > 0.2
+          description: CoreDNS cannot answer (SERVFAIL). Apps that need another name than
+            those in the cluster fail or get slow.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ClusterDnsFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: 'cluster: failing DNS alert cleared'
+          runbook_url: /runbooks/ClusterDnsFailing
+          summary: 'cluster: {{printf "%.0f" $value}}% of DNS queries fail, apps lose their
+            connections. Check the DNS server of your network'
+        expr: |
+          gjallarhorn:alert:value{alertname="ClusterDnsFailing"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ConfigRejected
+        annotations:
+          action: 'Find the mistake: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
+            logs -l app.kubernetes.io/name=prometheus`, or `kubectl -n $(kubectl get prometheus
+            -A -o jsonpath=''{.items[0].metadata.namespace}'') logs -l app.kubernetes.io/name=alertmanager`.'
+          condition: min by (job, instance) (prometheus_config_last_reload_successful or
+            alertmanager_config_last_reload_successful) == 0
+          description: New rules and targets are not in use. After a restart, the program
+            will not start at all.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ConfigRejected",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.job}}, rejected configuration
+            alert cleared'
+          runbook_url: /runbooks/ConfigRejected
+          summary: '{{stripPort $labels.instance}}: {{$labels.job}} rejected its new configuration,
+            the old one is in use. Read its log'
+        expr: |
+          gjallarhorn:alert:value{alertname="ConfigRejected"}and gjallarhorn:alert:lasted>=600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: ScrapeFailing
+        annotations:
+          action: The targets page of Prometheus (`/targets`) has the error. Start the exporter,
+            or remove the target from `prometheus.yml`.
+          condition: max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"})
+            == 0 unless on (job) up{job=~"kubelet|apiserver"} == 1
+          description: Prometheus has had no metrics from this target for 15 min.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ScrapeFailing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.job}}, failing scrape alert cleared'
+          runbook_url: /runbooks/ScrapeFailing
+          summary: '{{stripPort $labels.instance}}: {{$labels.job}} does not respond to
+            Prometheus, its alerts cannot fire. Is it running?'
+        expr: |
+          gjallarhorn:alert:value{alertname="ScrapeFailing"}and gjallarhorn:alert:lasted>=900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
