@@ -310,14 +310,14 @@ tests:
       - series: gjallarhorn_source_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="pi-2",role="pi",source="pmic",item=""}
         values: 0x28
     alert_rule_test:
-      - {alertname: PiSamplerStale, eval_time: 3m, exp_alerts: []}
+      - {alertname: PiSamplerStale, eval_time: 4m, exp_alerts: []}
       - alertname: PiSamplerStale
-        eval_time: 4m
+        eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, role: pi, source: sampler}
             exp_annotations:
-              evidence: "fault 240 240 PiSamplerStale/warning/gjallarhorn-exporter/odrerir/pi/sampler\ninterval 60"
-              summary: "odrerir: no sample for 2m 0s, voltage drops are not counted. Check dmesg -T"
+              evidence: "fault 300 300 PiSamplerStale/warning/gjallarhorn-exporter/odrerir/pi/sampler\ninterval 60"
+              summary: "odrerir: no sample for 3m 0s, voltage drops are not counted. Check dmesg -T"
               over: "odrerir: stuck sampler alert cleared"
               action: "Check whether the firmware hangs: `sudo dmesg -T | tail`, then `gjallarhorn-exporter explain pi`."
               description: >-
