@@ -50,8 +50,8 @@ pub struct EpisodeFacts {
     pub text: String,
     /// The names of its alerts.
     pub alerts: BTreeSet<String>,
-    /// The places that their texts begin with, and the disks, datasets or nodes that their rules
-    /// list.
+    /// The backup, website or UPS in their labels, and the disks, datasets or nodes that their
+    /// rules list.
     pub subjects: BTreeSet<String>,
     /// The hosts that have the fault now, or had it at the end: lower case, without a domain.
     pub hosts: BTreeMap<String, Severity>,
@@ -247,7 +247,8 @@ impl Group {
         };
         let names = alerts.iter().filter_map(|one| one.labels.get("alertname"));
         let severity = alerts.iter().map(|alert| alert.severity).max();
-        let places = Vec::from_iter(alerts.iter().copied().filter_map(describe::place));
+        let things = alerts.iter().map(|alert| nodes::other_names(&alert.labels));
+        let things = Vec::from_iter(things.flatten());
         let listed = alerts.iter().flat_map(|alert| alert.subjects());
 
         EpisodeFacts {
@@ -256,7 +257,7 @@ impl Group {
             key: self.period.latest.key,
             text,
             alerts: first(names),
-            subjects: first(listed.chain(places.iter().map(String::as_str))),
+            subjects: first(listed.chain(things.iter().map(String::as_str))),
             hosts: hosts.into_iter().take(EpisodeFacts::MAX_LISTED).collect(),
             severity: severity.or(Some(self.peak_severity)),
             is_maintenance: self.is_notice(),

@@ -332,7 +332,8 @@ impl Episodes {
             let alert = self.alert_in(seq, &fingerprint)?;
             let summary = alert.and_then(|mut alert| alert.annotations.remove("summary"));
             let parts = summary.as_deref().and_then(|text| text.split_once(": "));
-            let text = match parts.filter(|(place, _)| episode.subjects.contains(*place)) {
+            let is_known = |name| episode.subjects.contains(name) || episode.hosts.contains(name);
+            let text = match parts.filter(|(place, _)| is_known(*place)) {
                 Some((place, _)) => format!("{place}: {name} {what}"),
                 None => format!("{name} {what}"),
             };

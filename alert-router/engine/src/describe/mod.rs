@@ -197,7 +197,7 @@ pub(crate) fn have_several_places<'a>(alerts: impl Iterator<Item = &'a TrackedAl
 }
 
 /// The host, UPS or website that the summary of an alert begins with.
-pub(crate) fn place(alert: &TrackedAlert) -> Option<String> {
+fn place(alert: &TrackedAlert) -> Option<String> {
     summary_has_place(alert).then(|| split_place(&full_text(alert)).0.to_owned())
 }
 
