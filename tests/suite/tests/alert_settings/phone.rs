@@ -21,8 +21,8 @@ use tempfile::TempDir;
 use super::*;
 
 const TOLD: Duration = Duration::from_secs(180);
-/// Some evaluations, and the way to the phone.
-const SETTLED: Duration = Duration::from_secs(25);
+/// One evaluation of the rules that are not urgent, and the way to the phone.
+const SETTLED: Duration = Duration::from_secs(75);
 const HOSTS: [&str; 4] = ["odin", "loki", "pi-2", "pi-3.lan:19134"];
 
 struct Home {
