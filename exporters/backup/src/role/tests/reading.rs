@@ -113,6 +113,23 @@ impl Seen {
 }
 
 #[test]
+fn a_dump_that_is_cut_off_is_found_behind_many_newer_ones_of_another_series() {
+    let house = House::new();
+    house.dump("shop-1.sql.gz", "gzip -c sql", NOON - 2 * DAY);
+    house.dump("shop-2.sql.gz", "gzip -c sql", NOON - DAY);
+    house.dump("shop-3.sql.gz", "gzip -c sql | head -c -1", NOON);
+    house.run(&format!(
+        "cd srv/dumps
+         for n in $(seq 250); do
+             cp shop-1.sql.gz wiki-$n.sql.gz; touch -d @$(({NOON} + 60 * n)) wiki-$n.sql.gz
+         done"
+    ));
+
+    let seen = read(&house.start(DUMPS), NOON + 251 * 60);
+    seen.says("cut off or damaged: shop-3.sql.gz");
+}
+
+#[test]
 #[ignore = "needs zstd"]
 fn a_dump_that_is_cut_off_or_damaged_is_no_good_backup() {
     let changed = "> x; printf 'oops' | dd of=x bs=1 seek=5000 conv=notrunc status=none; cat x";

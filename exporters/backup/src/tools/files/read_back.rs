@@ -22,8 +22,10 @@ use crate::memory::{read_back_file, warn_unless_stored};
 use crate::tools::{Paths, time_limit};
 
 const ENDINGS: &str = "gz tgz tzst zst zstd";
-/// Only so many of the newest files are looked at.
+/// So many of the newest files are looked at, and older ones only of a series that needs them.
 const NEWEST: usize = 200;
+/// No more files are looked at in all.
+const MOST_FILES: usize = 1000;
 /// A larger file is not read.
 const LARGEST: u64 = 8 << 30;
 /// Nor is one that takes longer.
@@ -126,7 +128,15 @@ impl Reader {
         let mut memory = before.clone();
 
         let (mut settled, mut notes, mut outcome) = (BTreeSet::new(), Vec::new(), Ok(()));
-        for dump in dumps.iter_mut().rev().take(NEWEST) {
+        let mut names = BTreeSet::new();
+        for dump in dumps.iter_mut().rev() {
+            // A daily dump soon lies behind many hourly ones.
+            let is_needed = names.len() < NEWEST || !settled.contains(dump.series());
+            if !is_needed || names.len() >= MOST_FILES {
+                continue;
+            }
+            names.insert(dump.name().to_owned());
+
             let known = memory.dumps.get(dump.name());
             if let Some(found) = known.filter(|found| dump.is_file(found.size, found.written)) {
                 dump.set_check(found.check(now));
@@ -155,8 +165,7 @@ impl Reader {
 
         // A disk that is away has no files.
         if !dumps.is_empty() {
-            let names: BTreeSet<&str> = dumps.iter().rev().take(NEWEST).map(Dump::name).collect();
-            memory.dumps.retain(|name, _| names.contains(name.as_str()));
+            memory.dumps.retain(|name, _| names.contains(name));
         }
         if memory != before {
             warn_unless_stored(self.file.store(&memory), "which dumps were read back");
