@@ -14,7 +14,7 @@ use jiff::tz::TimeZone;
 
 const DAYS: i32 = 30;
 const HOUR: i64 = 3600;
-/// The most bars.
+/// The most bars of hosts that only the ledger names.
 const MAX_HOSTS: usize = 50;
 /// The seconds between two looks at a host.
 const LOOK: i64 = 300;
@@ -129,7 +129,7 @@ impl Month {
     /// shown.
     pub(super) fn bars(&self, hours: &Hours, troubles: &[Trouble]) -> BTreeMap<String, Vec<Day>> {
         let mut bars: BTreeMap<String, Vec<Day>> = BTreeMap::new();
-        for series in hours.seen.iter().take(MAX_HOSTS) {
+        for series in &hours.seen {
             let Some(host) = series.metric.get("instance") else {
                 continue;
             };
@@ -247,6 +247,20 @@ mod tests {
                 .map(|hour| ((start + (hour + 1) * HOUR - 1) as f64, value.to_owned()))
                 .collect(),
         }
+    }
+
+    #[test]
+    fn each_host_that_prometheus_names_has_a_bar() {
+        let month = Month::until(Timestamp(1_800_000_000_000), &TimeZone::UTC);
+        let seen = (0..60).map(|number| {
+            let host = format!("pi-{number}");
+            series(&[("instance", &host)], 0..1, month.starts[0], "12")
+        });
+        let hours = Hours {
+            seen: seen.collect(),
+            fired: Vec::new(),
+        };
+        assert_eq!(month.bars(&hours, &[]).len(), 60);
     }
 
     #[test]
