@@ -84,10 +84,14 @@ pub(super) async fn named(prometheus: &Api, words: &Words) -> Result<Named, Stri
         });
     }
 
-    let rules = match seen.is_empty() {
+    let rules = match seen.is_empty() && others.is_empty() {
         true => AlertingRules::default(),
         false => prometheus.ask().await.unwrap_or_default(),
     };
+    // After its start, Prometheus writes no `ALERTS` in the first two evaluations of a group.
+    firing.extend(seen.extract_if(.., |one| rules.is_due(one)));
+    others.retain(|one| !rules.is_due(one));
+
     let firing = firing.into_iter().map(|one| shown(&one.metric));
     let firing = firing.filter(|labels| words.are_in(labels.values()));
     let others = others.into_iter().map(|one| about(&shown(&one.metric)));
@@ -99,15 +103,18 @@ pub(super) async fn named(prometheus: &Api, words: &Words) -> Result<Named, Stri
 }
 
 /// The value of the series is the time at which its fault began.
+fn seen_ms(series: &Series) -> Option<i64> {
+    Some(seconds_in_ms(series.value.0).saturating_sub(ms(&series.value.1)?))
+}
+
 fn line(series: &Series, rules: &AlertingRules) -> String {
     let about = about(&shown(&series.metric));
-    let Some(began_ms) = ms(&series.value.1) else {
+    let Some(seen_ms) = seen_ms(series) else {
         return about;
     };
-    let seen_ms = seconds_in_ms(series.value.0).saturating_sub(began_ms);
 
     let seen = format!("{about}: seen for {}", span(seen_ms));
-    match rules.wait_ms(series).filter(|wait_ms| *wait_ms > seen_ms) {
+    match rules.wait_ms(series) {
         Some(wait_ms) => {
             let rest = span(wait_ms.saturating_sub(seen_ms));
             format!("{seen}, fires in {rest} if it stays")
@@ -148,6 +155,12 @@ pub(super) fn seconds_in_ms(seconds: f64) -> i64 {
 }
 
 impl AlertingRules {
+    /// Whether the fault of a series has lasted as long as its alert waits.
+    fn is_due(&self, series: &Series) -> bool {
+        let times = seen_ms(series).zip(self.wait_ms(series));
+        times.is_some_and(|(seen_ms, wait_ms)| seen_ms >= wait_ms)
+    }
+
     /// How long the alert of a series waits, if that is the same for all hosts.
     fn wait_ms(&self, series: &Series) -> Option<i64> {
         let groups = self.groups.iter();
@@ -162,6 +175,7 @@ impl AlertingRules {
 
         let seconds: f64 = match series.label("__name__") {
             ACTIVE_AT => rule.duration,
+            _ if !rule.query.contains(LASTED) => 0.0,
             _ => rule.query.rsplit_once(" >= ")?.1.parse().ok()?,
         };
         // It fires in an evaluation.
