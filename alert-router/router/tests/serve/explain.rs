@@ -197,6 +197,7 @@ fn with_label(mut series: Value, name: &str, value: &str) -> Value {
 
 /// A Prometheus in which two faults wait, one by a rule of this project and one by a plain rule.
 /// The alert about the pool `usb` fires, after a wait of 15 minutes. That about `old` ends now.
+/// That about `new` fires too, but is not in `ALERTS`, as after a start of Prometheus.
 fn prometheus() -> String {
     let lasted = "gjallarhorn:alert:lasted";
     let state = |pool, state| {
@@ -208,6 +209,7 @@ fn prometheus() -> String {
         ("tank", "180", "4760"),
         ("usb", "2000", "3000"),
         ("old", "300", "4700"),
+        ("new", "900", "4090"),
     ];
     let since = faults.map(|(pool, _, began)| series("", "PoolWorn", pool, began));
     let mut now =
@@ -216,6 +218,7 @@ fn prometheus() -> String {
         state("tank", "fault"),
         state("usb", "fault"),
         state("old", "healthy"),
+        state("new", "fault"),
         series("ALERTS_FOR_STATE", "PoolWorn", "usb", "3900"),
         series("ALERTS_FOR_STATE", "Plain", "tank", "4880"),
         with_label(
@@ -268,6 +271,8 @@ fn a_subject_without_an_alert_has_what_is_pending_or_that_nothing_is() {
     for (word, code, part) in [
         ("usb", 0, "Firing in Prometheus:\n  PoolWorn, "),
         ("usb", 0, "No such alert is pending"),
+        ("new", 0, "Firing in Prometheus:\n  PoolWorn, "),
+        ("new", 0, "No such alert is pending"),
         ("old", 1, "No such alert is pending"),
         ("thor", 1, "knows no alert with these words: thor\n"),
         (
@@ -439,4 +444,22 @@ fn each_ups_of_a_message_is_found_and_named_after_its_end() {
     until("  rack: power cut (over)\n");
     tell(["resolved", "resolved"]);
     until("  rack: MainsLost ended\n");
+}
+
+#[test]
+fn a_message_that_the_preview_has_forgotten_in_a_restart_is_no_fault() {
+    let mut router = Router::with_token("");
+    send(&router, "PoolWorn", "critical", "usb", "firing", 10);
+    router.until("/preview", "pool usb");
+    router.end();
+
+    router.start();
+    send(&router, "PoolWorn", "critical", "usb", "resolved", 10);
+    router.until("/preview", "pool usb");
+    // A clean end writes all to the ledger.
+    router.end();
+    router.start();
+
+    let text = router.command(&["explain"]).1;
+    assert!(text.contains("nothing went wrong"), "{text}");
 }

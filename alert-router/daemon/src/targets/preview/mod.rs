@@ -88,30 +88,25 @@ struct Page {
 impl Transport for Page {
     async fn send(&mut self, notification: &Notification, draft: Draft) -> Delivery {
         let at = self.shared.clock.now();
-        let (discord, mail) = (draft.discord(), draft.mail());
-        if let Some(id) = &notification.edits {
-            let found = self.shared.previews.edit(id, at, discord, mail);
-            let delivered = Outcome::Delivered {
-                remote_id: Some(id.clone()),
-                link: None,
-            };
-            return if found {
-                delivered
-            } else {
-                Outcome::MessageGone
-            }
-            .into();
+        let previews = &self.shared.previews;
+        let number = || notification.attempt.number.to_string();
+        let id = notification.edits.clone().unwrap_or_else(number);
+
+        // The page forgets its messages at a restart. That is no fault, so it shows this one anew.
+        let is_edited =
+            notification.edits.is_some() && previews.edit(&id, at, draft.discord(), draft.mail());
+        if !is_edited {
+            let discord = draft.discord();
+            previews.post(Message {
+                id: id.clone(),
+                posted: at,
+                edited: None,
+                kind: kind_words(notification),
+                notification: discord.content.clone(),
+                discord,
+                mails: vec![draft.mail()],
+            });
         }
-        let id = notification.attempt.number.to_string();
-        self.shared.previews.post(Message {
-            id: id.clone(),
-            posted: at,
-            edited: None,
-            kind: kind_words(notification),
-            notification: discord.content.clone(),
-            discord,
-            mails: vec![mail],
-        });
         Outcome::Delivered {
             remote_id: Some(id),
             link: None,
