@@ -11,12 +11,13 @@ use gjallarhorn_service::log;
 
 /// Flags that every verb accepts. Its help shows those that it uses.
 #[derive(Clone, Debug, Default, Args)]
+#[command(next_help_heading = "Common options")]
 pub struct Options {
     /// Configuration file [default: /etc/gjallarhorn/router.yaml, if it exists]
     #[arg(long, value_name = "FILE", global = true)]
     #[arg(value_parser = PathBufValueParser::new().map(|typed| spelt_as(typed, DEFAULT_FILE.as_ref())))]
     pub config: Option<PathBuf>,
-    /// `HOST:PORT` to listen on, instead of the file's `listen`; may be repeated
+    /// `HOST:PORT` at which the router listens, instead of the file's `listen`; may be repeated
     #[arg(long = "web.listen-address", value_name = "ADDRESS", global = true)]
     pub listen: Vec<String>,
     /// File with TLS certificate and users, as other exporters have it [default:

@@ -53,19 +53,18 @@ impl Destination {
             files.push((path, text.to_owned()));
         }
         let folder = self.write_rule_files(files)?;
+
+        let patterns = format!("{folder}/*.yaml and {folder}/house/*.yaml");
         // With both kinds loaded, every alert would fire twice.
         let next = if self.plain {
             format!(
-                "Wrote the plain alert rules. Load {folder}/*.yaml in place of the default rules."
+                "Wrote the plain alert rules. To use all of them, load {patterns} in place of the default rules."
             )
         } else {
-            format!(
-                "Wrote the alert rules. Add {folder}/*.yaml to `rule_files:` in prometheus.yml."
-            )
+            format!("Wrote the alert rules. Add {patterns} to `rule_files:` in prometheus.yml.")
         };
         Ok(format!(
-            "{next}\n\
-             The directories `house` (for other exporters) and `optional` have more rules.\n"
+            "{next}\nThe directory `optional` has more rules.\n"
         ))
     }
 
@@ -194,6 +193,16 @@ mod tests {
 
     fn read(folder: &tempfile::TempDir, name: &str) -> String {
         bounded::read_text(&folder.path().join(name), 1 << 20).unwrap()
+    }
+
+    #[test]
+    fn the_advice_names_each_directory_with_default_rules() {
+        let folder = tempfile::tempdir().unwrap();
+        let advice = to(&folder).write_rules().unwrap();
+        for pattern in ["*.yaml", "house/*.yaml"] {
+            let pattern = folder.path().join(pattern);
+            assert!(advice.contains(pattern.to_str().unwrap()), "{advice}");
+        }
     }
 
     #[test]

@@ -109,6 +109,6 @@ fn plain(source: &Source, to: &Destination) -> Result<String> {
     let folder = to.write_rule_files(files)?;
     let changes = list::changes(source)?;
     Ok(format!(
-        "{changes}Wrote the plain alert rules. Load {folder}/*.yaml in place of the default rules.\n"
+        "{changes}Wrote the plain alert rules. To use all of them, load {folder}/*.yaml in place of the default rules.\n"
     ))
 }
