@@ -25,7 +25,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from lib import history
-from lib.procs import own_ns
+from lib.procs import field, own_ns
 from lib.results import measured, publish
 from lost_disk import PEER, TOP, launch
 
@@ -44,10 +44,11 @@ class Prometheus(NamedTuple):
 
 
 class Cost(NamedTuple):
-    """Milliseconds in a minute: of the process, and of each rule by Prometheus' own clock."""
+    """Milliseconds in a minute: of the process, and of each rule by Prometheus' own clock. And its memory at the end."""
 
     process: float
     rules: dict[str, float]
+    rss_kib: int
 
 
 def main() -> None:
@@ -160,7 +161,8 @@ def measure(sets: dict[str, tuple[Path, Path]]) -> dict[str, Cost]:
                 readings[name].append(own_ns(server.pid))
 
         minutes = {name: [(after - before) / 1e6 for before, after in itertools.pairwise(used)] for name, used in readings.items()}
-        return {name: Cost(statistics.median(minutes[name]), rule_times(server.port)) for name, server in servers.items()}
+        memory = {name: field(Path(f"/proc/{server.pid}/status").read_text(), "VmRSS") for name, server in servers.items()}
+        return {name: Cost(statistics.median(minutes[name]), rule_times(server.port), memory[name]) for name, server in servers.items()}
 
 
 def rule_times(port: int) -> dict[str, float]:
@@ -180,12 +182,12 @@ def table(costs: dict[str, Cost]) -> str:
     without = costs[NO_RULES].process
     of_release = costs[f"chart of {RELEASE}"].process - without
     text = f"Without rules, Prometheus takes {without:.0f} ms in a minute. That is subtracted.\n\n"
-    text += "| rules | CPU time in a minute | ratio | budget |\n|---|---|---|---|\n"
+    text += "| rules | CPU time in a minute | ratio | budget | RSS of Prometheus |\n|---|---|---|---|---|\n"
     for name, cost in costs.items():
         if name != NO_RULES:
             ratio = (cost.process - without) / of_release
             verdict = "" if RELEASE in name else f"≤ {BUDGET}: {'met' if ratio <= BUDGET else 'NOT MET'}"
-            text += f"| {name} | {cost.process - without:.0f} ms | {ratio:.2f} | {verdict} |\n"
+            text += f"| {name} | {cost.process - without:.0f} ms | {ratio:.2f} | {verdict} | {cost.rss_kib // 1024} MiB |\n"
     return text
 
 
