@@ -159,7 +159,8 @@ pack() { # NAME PROGRAM [FILES [ARGUMENT...]]: write image.tar
     cp -a "$2/." "$work/root/"
   else
     cp "$2" "$work/root/bin/"
-    ln -s "bin/${2##*/}" "$work/root/" # where our own images have it
+    # Our own images have the program at the top. In that of Prometheus, /prometheus is a volume.
+    [[ ${2##*/} != gjallarhorn-* ]] || ln -s "bin/${2##*/}" "$work/root/"
   fi
   libraries=$(ldd "$2" 2>/dev/null | grep -o '/[^ ]*' || true) # none if it is static
   [ -z "$libraries" ] || xargs cp --parents -L -t "$work/root" <<<"$libraries"

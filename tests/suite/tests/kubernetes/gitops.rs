@@ -162,7 +162,9 @@ impl Cluster {
     fn choose_the_node(&self) -> Result<()> {
         let step =
             self.step("## 2. Choose a node, and send the alerts of the stack to the router")?;
-        let values = self.in_checkout(&format!("{step}\ncat dist/stack-values.yaml"))?;
+        // Helm's remarks must not get between the values.
+        self.in_checkout(&step)?;
+        let values = tree::read(&checkout().join("dist/stack-values.yaml"))?;
         let values: Value = yaml_serde::from_str(&values)?;
         for (kind, storage) in [("prometheus", "storageSpec"), ("alertmanager", "storage")] {
             let spec = &values[kind][format!("{kind}Spec")];

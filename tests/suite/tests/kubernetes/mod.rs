@@ -97,12 +97,14 @@ fn make_machine(node: &Node) -> Result<()> {
 /// Lets runc mount `/var/lib/machine` below `/host`, for manifests that no post-renderer changes.
 fn show_machine_to_pods(node: &Node) -> Result<()> {
     node.shell(
-        r##"runc=$(command -v runc)
+        r##"# The kubelet creates this directory only at its usual place.
+           mkdir -p /var/lib/machine/var/lib/gjallarhorn-smart
+           runc=$(command -v runc)
            mv "$runc" "$runc.real"
            cat >"$runc" <<'END'
 #!/bin/bash
 if [[ $* =~ \ create\ --bundle\ ([^ ]*) ]]; then
-  sed -i -E 's#"destination":"/host/[^"]*","type":"bind","source":"#&/var/lib/machine#g' "${BASH_REMATCH[1]}/config.json"
+  sed -i -E 's#"destination":"/host(/[^"]*)?","type":"bind","source":"#&/var/lib/machine#g' "${BASH_REMATCH[1]}/config.json"
 fi
 exec "$0.real" "$@"
 END
