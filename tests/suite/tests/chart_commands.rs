@@ -17,9 +17,12 @@ use serde_json::Value;
 
 const EVERYTHING: &str =
     "backup.enabled=true,monitoring.rules.other_exporters={all},monitoring.rules.optional={all}";
+/// That exporter runs on the host, also beside the chart.
+const IPMI_LOG: &str = "sudo journalctl -u prometheus-ipmi-exporter -n 20";
 /// They follow a sentence that names the packages, or are about runs that only the program on a
 /// host can record.
-const FOR_PACKAGES: [&str; 8] = [
+const FOR_PACKAGES: [&str; 9] = [
+    IPMI_LOG,
     "gjallarhorn-router alerts apply",
     "systemctl reload prometheus",
     "gjallarhorn-exporter run ",
@@ -165,6 +168,7 @@ fn no_alert_and_no_runbook_needs_a_package() -> Result<()> {
     ensure!(with_sudo_left.is_empty(), "{with_sudo_left:#?}");
     let twice = commands.iter().find(|one| one.contains("/kubectl"));
     ensure!(twice.is_none(), "replaced twice: {twice:?}");
+    ensure!(commands.contains(IPMI_LOG), "{commands:#?}");
     commands.retain(|command| {
         needs_package(command) && !FOR_PACKAGES.iter().any(|known| command.contains(known))
     });

@@ -64,7 +64,8 @@ Kubernetes must not use kubectl.
 {{- $logs := "kubectl -n $(kubectl get prometheus -A -o jsonpath='{.items[0].metadata.namespace}') logs -l app.kubernetes.io/name" }}
 - [journalctl -u prometheus-alertmanager -n, "{{ $logs }}=alertmanager --tail"]
 - [journalctl -u prometheus -n, "{{ $logs }}=prometheus --tail"]
-- [journalctl -u prometheus, "{{ $logs }}=prometheus --tail 200"]
+{{- /* The quote ends the name. prometheus-ipmi-exporter is a service of the host. */}}
+- ["journalctl -u prometheus`", "{{ $logs }}=prometheus --tail 200`"]
 - [amtool check-config /etc/prometheus/alertmanager.yml, "{{ $logs }}=alertmanager"]
 - [promtool check config /etc/prometheus/prometheus.yml, "{{ $logs }}=prometheus"]
 - [systemctl status prometheus-alertmanager, kubectl get pods -A -o wide -l app.kubernetes.io/name=alertmanager]

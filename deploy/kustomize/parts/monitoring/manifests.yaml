@@ -2109,8 +2109,7 @@ spec:
           severity: warning
       - alert: BmcUnreadable
         annotations:
-          action: 'Read why: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
-            logs -l app.kubernetes.io/name=prometheus --tail 200-ipmi-exporter -n 20`.'
+          action: 'Read why: `sudo journalctl -u prometheus-ipmi-exporter -n 20`.'
           condition: max by (job, instance) (ipmi_up{collector="ipmi"}) == 0
           description: ipmi_exporter runs, but has had no readings from the server's management
             controller for 15 min.
