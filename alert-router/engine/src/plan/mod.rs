@@ -141,8 +141,17 @@ fn select<'a>(
     let is_ready = |candidate: &Candidate<'_>| candidate.pending.ready_at <= now;
     let ready = candidates.iter().filter(|candidate| is_ready(candidate));
     let priority = ready.map(|candidate| candidate.priority(now)).min()?;
-    let (infos, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(Candidate::is_info);
-    if priority == Priority::Low && infos.iter().any(is_ready) {
+    let (mut infos, others): (Vec<_>, Vec<_>) =
+        candidates.into_iter().partition(Candidate::is_info);
+    if priority == Priority::Low
+        && let Some(first) = infos.iter().position(is_ready)
+    {
+        // A refused digest is tried again at once, so it must not be put together again.
+        if infos[first].pending.send_separately {
+            infos = vec![infos.swap_remove(first)];
+        } else {
+            infos.retain(|info| !info.pending.send_separately);
+        }
         return Some((Kind::Digest(Digest::Infos), infos));
     }
     let mut ready: Vec<_> = others.into_iter().filter(is_ready).collect();

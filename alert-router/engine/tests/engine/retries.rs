@@ -332,6 +332,55 @@ fn a_refused_digest_is_told_one_by_one() {
     assert_eq!(world.deliver_all(&discord()), [Kind::Firing; 5]);
 }
 
+/// Three groups of infos whose digest is due.
+fn with_infos() -> World {
+    let mut world = World::new(policy());
+    for n in 0..3 {
+        world.receive(hook(&format!("g{n}"), &[info(&format!("p{n}"))]));
+    }
+    world.wait(2 * HOUR);
+    world
+}
+
+fn refused() -> Outcome {
+    Outcome::Refused {
+        reason: "refused".to_owned(),
+    }
+}
+
+#[test]
+fn a_refused_digest_of_infos_is_told_one_by_one() {
+    for target in [discord(), mail()] {
+        let mut world = with_infos();
+        let digest = world.start(&target).unwrap();
+        assert_eq!(digest.groups.len(), 3);
+
+        world.answer(&digest, refused());
+
+        for _ in 0..3 {
+            assert_eq!(world.deliver_next(&target).groups.len(), 1);
+        }
+        assert_eq!(world.start(&target), None);
+    }
+}
+
+#[test]
+fn a_target_that_refuses_all_infos_gets_a_pause() {
+    for target in [discord(), mail()] {
+        let mut world = with_infos();
+
+        // The digest, its first group, and for Discord that group as a plain line.
+        for _ in 0..3 {
+            if let Some(notification) = world.start(&target) {
+                world.answer(&notification, refused());
+            }
+        }
+
+        let next = world.engine.next(&target, world.now);
+        assert!(matches!(next, Next::WaitUntil(_)), "{next:?}");
+    }
+}
+
 #[test]
 fn another_end_is_another_thing_to_tell() {
     let mut world = World::new(policy());
