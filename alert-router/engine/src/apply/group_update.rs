@@ -32,6 +32,7 @@ pub(super) struct GroupUpdate<'a, 'c> {
 
 impl GroupUpdate<'_, '_> {
     pub(super) fn run(mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) {
+        let revision_before = group.revision;
         group.expire_mutes(self.context.at);
         let quiet = self.quiet_returns(group, alerts);
         let mut changes = Changes {
@@ -50,7 +51,7 @@ impl GroupUpdate<'_, '_> {
         self.record_changes(group, &changes);
         transitions.record(self.context, self.id, group);
         self.update_details(group, &changes);
-        retry_at_once_if_critical(group);
+        retry_at_once_if_critical(group, revision_before);
         group.add_targets(
             alerts.iter().map(|alert| &alert.labels),
             self.context.policy,
@@ -321,9 +322,9 @@ impl GroupUpdate<'_, '_> {
 
 /// A new critical alert is sent at once, even if an earlier notification about the group waits for
 /// a retry.
-fn retry_at_once_if_critical(group: &mut Group) {
+fn retry_at_once_if_critical(group: &mut Group, revision_before: u64) {
     let is_new_critical = |alert: &TrackedAlert| {
-        alert.severity == Severity::Critical && alert.fired_revision == group.revision
+        alert.severity == Severity::Critical && alert.fired_revision > revision_before
     };
     if group.firing().any(is_new_critical) {
         for delivery in group.delivery_states.values_mut() {

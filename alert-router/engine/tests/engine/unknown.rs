@@ -2,8 +2,8 @@
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Engine, Importance, InhibitRule, Kind, Matcher, Next, Policy, Scrape,
-    Status, TargetName, Timestamp,
+    Alert, DecisionKind, Engine, Importance, InhibitRule, Kind, Matcher, Next, Outcome, Policy,
+    Scrape, Status, TargetName, Timestamp,
 };
 
 use crate::support::*;
@@ -322,6 +322,37 @@ fn a_long_gap_is_said_and_the_episode_goes_on() {
         DecisionKind::KnownAgain,
     ];
     assert_eq!(decided.map(|kind| house.world.decided(kind)), [1; 3]);
+}
+
+#[test]
+fn a_new_critical_that_comes_with_the_data_waits_for_no_earlier_retry() {
+    let (mut house, alert) = (House::in_trouble(), suspended());
+    house.run(10, &[("no_data", &alert)]);
+    let world = &mut house.world;
+    let of_pool = |alerts: &[Alert]| hook("ZfsPoolSuspended", alerts);
+
+    // The mail about another alert of the group is put off until it waits for half an hour.
+    world.receive(of_pool(&[warning("media")]));
+    world.now = world.now.after(std::time::Duration::from_secs(600));
+    while let Some(notification) = world.start(&mail()) {
+        let reason = "greylisted".to_owned();
+        let later = Outcome::Retry {
+            after: None,
+            reason,
+        };
+        world.answer(&notification, later);
+        if let Next::WaitUntil(at) = world.engine.next(&mail(), world.now)
+            && at.since(world.now).as_secs() < 1800
+        {
+            world.now = at;
+        }
+    }
+
+    let now = world.wait(60).now;
+    let back = seen(&alert, "fault", now, now);
+    world.receive(of_pool(&[back, warning("media"), critical("backup")]));
+
+    assert!(world.deliver_next(&mail()).announces());
 }
 
 #[test]
