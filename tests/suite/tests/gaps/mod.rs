@@ -47,6 +47,8 @@ struct Rules {
     /// Its `for`, in seconds.
     wait: u64,
     tells_removal: bool,
+    /// Without the annotation `evidence`, nothing proves that its end is a recovery.
+    has_evidence: bool,
 }
 
 fn cases() -> Result<Vec<Case>> {
@@ -121,6 +123,7 @@ impl Rules {
         Ok(Self {
             wait,
             tells_removal: rules.iter().any(names_it),
+            has_evidence: alert["annotations"]["evidence"].is_string(),
             groups: vec![
                 json!({"name": group["name"], "rules": rules}),
                 json!({"name": "watchdog", "rules": watchdog}),
@@ -339,13 +342,15 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
             "it is still unknown when data is back"
         );
         // The edit, and for a critical alert a line that says so too.
-        let green: Vec<_> = after.iter().filter(|message| is_green(message)).collect();
+        let mark = if rules.has_evidence { '✅' } else { '⚪' };
+        let is_end = |message: &&Message| message.line.starts_with(mark);
+        let ends: Vec<_> = after.into_iter().filter(is_end).collect();
         ensure!(
-            green.len() == if case.severity == "critical" { 2 } else { 1 },
-            "{} green messages",
-            green.len()
+            ends.len() == if case.severity == "critical" { 2 } else { 1 },
+            "{} messages with {mark}",
+            ends.len()
         );
-        Ok((green[0].second - recovery).saturating_sub(case.within))
+        Ok((ends[0].second - recovery).saturating_sub(case.within))
     };
     check().with_context(|| format!("recovery at {recovery} s\n{}", show(&messages)))
 }
@@ -426,6 +431,12 @@ fn every_rule_has_a_case() -> Result<()> {
             .map(|case| (Some(&*case.alert), Some(&*case.severity)))
             .collect()
     );
+    // No recording rule can remember an alert while Prometheus stores nothing.
+    for case in &cases {
+        let is_about_storing = case.alert == "PrometheusNotStoring" && case.severity == "critical";
+        let has_evidence = Rules::of(case, &groups)?.has_evidence;
+        assert_eq!(has_evidence, !is_about_storing, "{}", case.alert);
+    }
     // These two take a day to say so. rules/tests/changing-days.yaml has them.
     for case in cases
         .iter()
