@@ -321,10 +321,10 @@ impl GroupUpdate<'_, '_> {
 }
 
 /// A new critical alert is sent at once, even if an earlier notification about the group waits for
-/// a retry.
+/// a retry. It is still new in the next webhook, if nothing has changed in between.
 fn retry_at_once_if_critical(group: &mut Group, revision_before: u64) {
     let is_new_critical = |alert: &TrackedAlert| {
-        alert.severity == Severity::Critical && alert.fired_revision > revision_before
+        alert.severity == Severity::Critical && alert.fired_revision >= revision_before
     };
     if group.firing().any(is_new_critical) {
         for delivery in group.delivery_states.values_mut() {

@@ -153,6 +153,25 @@ fn a_new_critical_does_not_wait_for_the_backoff_of_a_warning() {
 }
 
 #[test]
+fn a_repeated_webhook_about_a_critical_ends_its_backoff() {
+    let mut world = World::new(policy());
+    let webhook = hook("a", &[critical("tank")]);
+    world.receive(webhook.clone());
+    for _ in 0..12 {
+        let notification = world.start(&mail()).unwrap();
+        world.answer(&notification, later("greylisted"));
+        world.wait(wait_of(&world, &mail()));
+    }
+    let notification = world.start(&mail()).unwrap();
+    world.answer(&notification, later("greylisted"));
+    assert!(wait_of(&world, &mail()) > 2000);
+
+    world.wait(60).receive(webhook);
+
+    assert_eq!(world.deliver_next(&mail()).kind, Kind::Firing);
+}
+
+#[test]
 fn a_gone_webhook_stops_its_target_and_is_said_elsewhere() {
     let mut world = World::new(policy());
     world
