@@ -19,6 +19,9 @@ fn ends_after_repair(mut course: Course, case: &Case, rules: &Rules) -> Result<(
     let repair = course.now();
     course.add(Column::Healthy, case.within + 14 * MINUTE);
     let messages = course.messages(case, rules)?;
+    let has_ended = |message: &Message| {
+        has_ended(message) || (!rules.has_evidence && message.line.starts_with('⚪'))
+    };
     let check = || {
         check_rings(&messages)?;
         ensure!(
