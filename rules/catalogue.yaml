@@ -371,7 +371,7 @@ alerts:
           # The fault.
           increase(backup_lost_total[1d]) > 0
           and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
-          unless on (job, instance, target, item) backup_history_lost_seconds
+          unless on (job, instance, target, item) backup_history_lost_seconds > 0
           # What keeps it firing.
           or on (job, instance, target, item) (
             backup_last_success_timestamp_seconds == 0

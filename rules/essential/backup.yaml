@@ -352,7 +352,7 @@ groups:
         # The fault.
         increase(backup_lost_total[1d]) > 0
         and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
-        unless on (job, instance, target, item) backup_history_lost_seconds
+        unless on (job, instance, target, item) backup_history_lost_seconds > 0
         # What keeps it firing.
         or on (job, instance, target, item) (
           backup_last_success_timestamp_seconds == 0
@@ -382,7 +382,7 @@ groups:
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="BackupHistoryLost"}
-      and on (job, instance, target, item) (backup_lost_total)
+      and on (job, instance, target, item) (backup_history_lost_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupHistoryLost

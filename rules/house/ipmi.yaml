@@ -103,6 +103,7 @@ groups:
     expr: |-
       gjallarhorn:current{alertname=~"ServerPartFailed"}
         and on (job, instance) max by (job, instance) (ipmi_up{collector="ipmi"}) == 1
+        and on (job, instance) ipmi_sensor_state
         unless on (job, instance, id, name) (ipmi_sensor_state or ipmi_fan_speed_state)
     labels:
       alert_group: gjallarhorn-house-ipmi

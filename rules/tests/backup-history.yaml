@@ -8,7 +8,7 @@ tests:
     input_series:
       - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x10 1x200}
       - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 7200x211}
-      - {series: 'backup_history_lost_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x11 25920000x167 stale}
+      - {series: 'backup_history_lost_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x10 25920000x167 0x30}
       - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="calm"}', values: 3x211}
       - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="calm"}', values: 7200x211}
     alert_rule_test:

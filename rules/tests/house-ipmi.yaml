@@ -68,6 +68,7 @@ tests:
     input_series:
       - series: 'ipmi_fan_speed_state{job="ipmi",instance="odin",id="14",name="Fan1"}'
         values: 2x9 NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN stale
+      - {series: 'ipmi_sensor_state{job="ipmi",instance="odin",id="12",name="PG",type="Voltage"}', values: 0x19 stale _x18 0x20}
       - {series: 'ipmi_up{job="ipmi",instance="odin",collector="ipmi"}', values: 1x19 0x19 1x20}
       - {series: 'up{job="ipmi",instance="odin"}', values: 1x60}
     promql_expr_test:

@@ -50,7 +50,7 @@ families! {
     /// was replaced.
     pub LOST = counter "backup_lost_total" None [target, item];
     /// How far back the backups reached, of which all or all but the last few disappeared at once.
-    /// The series is there for a week, or until they are back.
+    /// It is 0 again after a week, or when they are back.
     pub HISTORY_LOST = gauge "backup_history_lost_seconds" Seconds [target, item];
     /// 1 if the schedule is switched off in the source (a suspended CronJob, a paused Velero
     /// schedule).

@@ -229,7 +229,11 @@ fn remembered(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
     );
     out.push(&family::FIRST_SEEN, at, record.first_seen);
     out.push(&family::LOST, at, record.lost);
-    out.push_some(&family::HISTORY_LOST, at, record.history.lost());
+    out.push(
+        &family::HISTORY_LOST,
+        at,
+        record.history.lost().unwrap_or(0),
+    );
     for (part, _, state) in record.parts.states().filter(|_| record.is_expected()) {
         out.push(&family::PART, [at[0], at[1], part, state.word()], 1_u64);
     }

@@ -286,7 +286,7 @@ groups:
     expr: |-
       increase(backup_lost_total[1d]) > 0
       and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
-      unless on (job, instance, target, item) backup_history_lost_seconds
+      unless on (job, instance, target, item) backup_history_lost_seconds > 0
     for: 5m
     labels:
       severity: warning

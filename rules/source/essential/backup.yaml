@@ -559,7 +559,7 @@ groups:
         expr: |-
           increase(backup_lost_total[1d]) > 0
           and on (job, instance, target, item) ${newest} > 0
-          unless on (job, instance, target, item) backup_history_lost_seconds
+          unless on (job, instance, target, item) backup_history_lost_seconds > 0
         condition: increase(backup_lost_total[1d]) > 0
         while: |-
           backup_last_success_timestamp_seconds == 0
@@ -587,7 +587,7 @@ groups:
         for: 5m
         expr: backup_history_lost_seconds > 0
         identity: [job, instance, target, item]
-        healthy: backup_lost_total
+        healthy: backup_history_lost_seconds
         removed: ${item_gone}
         tile: older backups are LOST
         labels:

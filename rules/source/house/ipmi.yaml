@@ -25,9 +25,10 @@ groups:
         # The power supplies of a Dell share a name, and its drive slots an id.
         identity: [job, instance, id, name]
         healthy: ${parts}
-        # The BMC answers, and no longer has this sensor.
+        # The BMC answers with other sensors, and no longer has this one.
         removed: |-
           on (job, instance) ${bmc} == 1
+          and on (job, instance) ipmi_sensor_state
           unless on (job, instance, id, name) (ipmi_sensor_state or ipmi_fan_speed_state)
         tile: "{type} has a fault"
         labels:

@@ -277,14 +277,14 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)(backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)>0 unless on(job,instance,target,item)backup_history_lost_seconds or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)(backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds))
+          label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)(backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)>0 unless on(job,instance,target,item)backup_history_lost_seconds>0 or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)(backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_history_lost_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupHistoryLost"}and on(job,instance,target,item)(backup_lost_total)
+          label_join(backup_history_lost_seconds>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupHistoryLost"}and on(job,instance,target,item)(backup_history_lost_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupHistoryLost
@@ -1675,7 +1675,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          gjallarhorn:current{alertname=~"ServerPartFailed"}and on(job,instance)max by(job,instance)(ipmi_up{collector="ipmi"})==1 unless on(job,instance,id,name)(ipmi_sensor_state or ipmi_fan_speed_state)
+          gjallarhorn:current{alertname=~"ServerPartFailed"}and on(job,instance)max by(job,instance)(ipmi_up{collector="ipmi"})==1 and on(job,instance)ipmi_sensor_state unless on(job,instance,id,name)(ipmi_sensor_state or ipmi_fan_speed_state)
         labels:
           alert_group: gjallarhorn-house-ipmi
           alert_state: removed

@@ -7,7 +7,12 @@ use gjallarhorn_rig::rclone::Rclone;
 
 use super::*;
 
-const LOST: &str = "\nbackup_history_lost_seconds{";
+/// Whether a page has a lost history. Every page must say whether it has one.
+fn has_lost_history(page: &str) -> bool {
+    let mut lines = page.lines();
+    let line = lines.find(|line| line.starts_with("backup_history_lost_seconds{"));
+    !line.expect(page).ends_with(" 0")
+}
 
 /// Runs restic in `folder`, for the repository `served/backups`.
 fn restic(folder: &Path, arguments: &str) {
@@ -76,7 +81,7 @@ fn a_repository_that_vanishes_from_a_server_is_unreadable_and_then_has_lost_its_
         restic(folder, "init");
         back_up(folder, now);
         let (state, page) = look();
-        assert!(state == "ok" && page.contains(LOST), "{state}\n{page}");
+        assert!(state == "ok" && has_lost_history(&page), "{state}\n{page}");
     }
 }
 
@@ -89,7 +94,7 @@ fn a_first_retention_and_a_drawer_are_quiet_and_a_wrong_forget_is_not() {
         let (state, page) = look(folder, "/served/backups");
         assert_eq!(state, expected);
         assert!(page.contains("password\"} 0\n"), "{page}");
-        page.contains(LOST)
+        has_lost_history(&page)
     };
     assert!(!is_lost("ok"));
 
@@ -108,7 +113,10 @@ fn a_first_retention_and_a_drawer_are_quiet_and_a_wrong_forget_is_not() {
     let snapshots = fs::read_dir(folder.join("served/backups/snapshots")).unwrap();
     assert_eq!(snapshots.count(), 2);
     let (_, page) = look(folder, "/served/backups");
-    assert!(page.contains(LOST) && !page.contains("/recover"), "{page}");
+    assert!(
+        has_lost_history(&page) && !page.contains("/recover"),
+        "{page}"
+    );
 }
 
 #[test]
@@ -130,7 +138,7 @@ fn dumps_lose_their_history_and_a_chain_that_begins_anew_does_not() {
         let now = at(NOON + 7 * DAY + 3600);
         stage.rounds(now);
         let text = stage.role.explain(now);
-        assert_eq!(stage.page(now).contains(LOST), is_lost, "{text}");
+        assert_eq!(has_lost_history(&stage.page(now)), is_lost, "{text}");
         assert_eq!(text.starts_with("history LOST"), is_lost, "{text}");
         assert_eq!(text.contains("GONE: it reached back 6 days"), is_lost);
     }
@@ -160,7 +168,7 @@ fn a_folder_on_another_disk_has_lost_nothing() {
             "success_timestamp_seconds{{target=\"dumps\",item=\"\"}} {}",
             NOON + 6 * DAY
         );
-        assert!(page.contains(&newest) && !page.contains(LOST), "{page}");
+        assert!(page.contains(&newest) && !has_lost_history(&page), "{page}");
         assert!(page.contains("backup_lost_total{target=\"dumps\",item=\"\"} 0"));
         fs::remove_file(&link).unwrap();
     }
@@ -180,7 +188,7 @@ fn one_series_of_dumps_loses_its_history_beside_another() {
             );
             stage.rounds(now);
             let is_named = stage.role.explain(now).contains("GONE: wiki-*.sql reached");
-            (stage.page(now).contains(LOST), is_named)
+            (has_lost_history(&stage.page(now)), is_named)
         };
         fill("nextcloud");
         fill("wiki");
