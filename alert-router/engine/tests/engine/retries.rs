@@ -134,18 +134,23 @@ fn new_and_old_alternate_so_that_neither_starves() {
     );
 }
 
+/// The mail is put off until its next attempt is more than half an hour away.
+fn greylist_for_long(world: &mut World) {
+    for _ in 0..11 {
+        let notification = world.start(&mail()).unwrap();
+        world.answer(&notification, later("greylisted"));
+        world.wait(wait_of(world, &mail()));
+    }
+    let notification = world.start(&mail()).unwrap();
+    world.answer(&notification, later("greylisted"));
+    assert!(wait_of(world, &mail()) > 2000);
+}
+
 #[test]
 fn a_new_critical_does_not_wait_for_the_backoff_of_a_warning() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[warning("tank")]));
-    for _ in 0..11 {
-        let notification = world.start(&mail()).unwrap();
-        world.answer(&notification, later("greylisted"));
-        world.wait(wait_of(&world, &mail()));
-    }
-    let notification = world.start(&mail()).unwrap();
-    world.answer(&notification, later("greylisted"));
-    assert!(wait_of(&world, &mail()) > 2000);
+    greylist_for_long(&mut world);
     world
         .wait(60)
         .receive(hook("a", &[warning("tank"), critical("backup")]));
@@ -157,14 +162,7 @@ fn a_repeated_webhook_about_a_critical_ends_its_backoff() {
     let mut world = World::new(policy());
     let webhook = hook("a", &[critical("tank")]);
     world.receive(webhook.clone());
-    for _ in 0..12 {
-        let notification = world.start(&mail()).unwrap();
-        world.answer(&notification, later("greylisted"));
-        world.wait(wait_of(&world, &mail()));
-    }
-    let notification = world.start(&mail()).unwrap();
-    world.answer(&notification, later("greylisted"));
-    assert!(wait_of(&world, &mail()) > 2000);
+    greylist_for_long(&mut world);
 
     world.wait(60).receive(webhook);
 
