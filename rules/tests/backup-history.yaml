@@ -28,3 +28,14 @@ tests:
               condition: backup_history_lost_seconds > 0
               runbook_url: /runbooks/BackupHistoryLost
       - {alertname: BackupHistoryLost, eval_time: 185h, exp_alerts: []}
+
+  - name: the warning about the newest backup rings while the history is whole
+    interval: 1h
+    input_series:
+      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x10 1x5}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 7200x16}
+      - {series: 'backup_history_lost_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x16}
+    promql_expr_test:
+      - expr: count by (alertname, severity) (ALERTS{alertname=~"Backup.*Lost"})
+        eval_time: 13h
+        exp_samples: [{labels: '{alertname="BackupLost",severity="warning"}', value: 1}]
