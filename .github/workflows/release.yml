@@ -1,4 +1,4 @@
-# A tag such as v0.7.0 pushes the images and the chart to GHCR, makes a release with the packages, and publishes the manual: see CONTRIBUTING.md.
+# A tag such as v0.8.0 pushes the images and the chart to GHCR, makes a release with the packages, and publishes the manual: see CONTRIBUTING.md.
 name: release
 on:
   push:

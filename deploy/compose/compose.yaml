@@ -2,7 +2,7 @@
 name: gjallarhorn
 
 x-gjallarhorn: &gjallarhorn
-  image: localhost/gjallarhorn/gjallarhorn-router:0.7.0
+  image: localhost/gjallarhorn/gjallarhorn-router:0.8.0
   pull_policy: never
   read_only: true
   cap_drop: [ALL]

@@ -1,5 +1,5 @@
 discordSecret: discord
-image: {tag: 0.7.0-test}
+image: {tag: 0.8.0-test}
 imagePullSecrets: [{name: registry}]
 exporter:
   privileged: false

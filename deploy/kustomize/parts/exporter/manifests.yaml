@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: exporter
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 data:
   exporter.yaml: |
     node:
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: exporter
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 spec:
   selector:
     matchLabels:
@@ -37,7 +37,7 @@ spec:
         app.kubernetes.io/name: gjallarhorn
         app.kubernetes.io/instance: gjallarhorn
         app.kubernetes.io/component: exporter
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
       annotations:
         checksum/config: 44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a
     spec:
@@ -60,7 +60,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: own-state
-          image: localhost/gjallarhorn/gjallarhorn-exporter:0.7.0
+          image: localhost/gjallarhorn/gjallarhorn-exporter:0.8.0
           imagePullPolicy: IfNotPresent
           args: [own-state, "65534"]
           securityContext:
@@ -78,7 +78,7 @@ spec:
           volumeMounts: [{name: state, mountPath: /var/lib/gjallarhorn}]
       containers:
         - name: exporter
-          image: localhost/gjallarhorn/gjallarhorn-exporter:0.7.0
+          image: localhost/gjallarhorn/gjallarhorn-exporter:0.8.0
           imagePullPolicy: IfNotPresent
           livenessProbe:
             httpGet: {path: /-/healthy, port: http}

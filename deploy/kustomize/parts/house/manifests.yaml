@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -37,7 +37,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups:

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: exporter
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -34,7 +34,7 @@ metadata:
     app.kubernetes.io/component: quorum
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -60,7 +60,7 @@ metadata:
     app.kubernetes.io/component: router
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -87,7 +87,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -101,7 +101,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -1442,7 +1442,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1456,7 +1456,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1470,7 +1470,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1498,7 +1498,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1512,7 +1512,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1526,7 +1526,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1540,7 +1540,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1554,7 +1554,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1568,7 +1568,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -1582,7 +1582,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -2707,7 +2707,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -4609,7 +4609,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -4623,7 +4623,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -5810,7 +5810,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -5824,7 +5824,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -5838,7 +5838,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -5852,7 +5852,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -5866,7 +5866,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
     release: kube-prometheus-stack
 spec:
   groups: []

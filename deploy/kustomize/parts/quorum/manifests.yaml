@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: quorum
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 data:
   exporter.yaml: |
     quorum:
@@ -24,7 +24,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: quorum
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 spec:
   selector:
     matchLabels:
@@ -37,7 +37,7 @@ spec:
         app.kubernetes.io/name: gjallarhorn
         app.kubernetes.io/instance: gjallarhorn
         app.kubernetes.io/component: quorum
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
       annotations:
         checksum/config: 7757082323eca6071daf4edf4bff70a1166d8c233aeebe8ac535446f2637f21b
     spec:
@@ -58,7 +58,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: quorum
-          image: localhost/gjallarhorn/gjallarhorn-exporter:0.7.0
+          image: localhost/gjallarhorn/gjallarhorn-exporter:0.8.0
           imagePullPolicy: IfNotPresent
           livenessProbe:
             httpGet: {path: /-/healthy, port: http}

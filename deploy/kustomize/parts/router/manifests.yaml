@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: router
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 data:
   router.yaml: |
     discord:
@@ -32,7 +32,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: router
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 spec:
   selector:
     app.kubernetes.io/name: gjallarhorn
@@ -48,7 +48,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: router
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 spec:
   replicas: 1
   serviceName: gjallarhorn-router
@@ -63,7 +63,7 @@ spec:
         app.kubernetes.io/name: gjallarhorn
         app.kubernetes.io/instance: gjallarhorn
         app.kubernetes.io/component: router
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
       annotations:
         checksum/config: ca9db7c469964ed402bffee3d581276c4da250499454d7930d7fc8e5594cda35
     spec:
@@ -83,7 +83,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: router
-          image: localhost/gjallarhorn/gjallarhorn-router:0.7.0
+          image: localhost/gjallarhorn/gjallarhorn-router:0.8.0
           imagePullPolicy: IfNotPresent
           livenessProbe:
             httpGet: {path: /-/healthy, port: http}
@@ -133,7 +133,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: repair
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -144,7 +144,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: repair
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
   # Without names, because Kustomize would take them for those of ConfigMaps and add a hash.
   - apiGroups: [apps]
@@ -163,7 +163,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: repair
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: gjallarhorn-repair}
 subjects: [{kind: ServiceAccount, name: gjallarhorn-repair}]
 ---
@@ -175,7 +175,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: repair
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 spec:
   replicas: 1
   selector:
@@ -202,7 +202,7 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: repair
-          image: localhost/gjallarhorn/gjallarhorn-router:0.7.0
+          image: localhost/gjallarhorn/gjallarhorn-router:0.8.0
           imagePullPolicy: IfNotPresent
           args: [replace-stuck-pods, gjallarhorn-router]
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: smart
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 spec:
   podSelector:
     matchLabels:
@@ -26,7 +26,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: smart
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 spec:
   selector:
     matchLabels:
@@ -41,7 +41,7 @@ spec:
         app.kubernetes.io/name: gjallarhorn
         app.kubernetes.io/instance: gjallarhorn
         app.kubernetes.io/component: smart
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
       annotations:
         checksum/config: 44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a
     spec:
@@ -53,7 +53,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: smart
-          image: localhost/gjallarhorn/gjallarhorn-exporter:0.7.0
+          image: localhost/gjallarhorn/gjallarhorn-exporter:0.8.0
           imagePullPolicy: IfNotPresent
           args: [read-smart, --container, --root, /host]
           # Only root in a privileged container may ask the disks.
