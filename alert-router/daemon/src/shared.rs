@@ -1,7 +1,7 @@
 //! What the parts of the running router share.
 
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use gjallarhorn_engine::{
@@ -55,8 +55,8 @@ pub struct Shared {
     /// Locked before the engine.
     partner: Mutex<PartnerSight>,
     /// Asks for a comparison with Alertmanager, if there is one. The value is dropped when that is
-    /// done.
-    pub(crate) comparisons: OnceLock<mpsc::Sender<oneshot::Sender<()>>>,
+    /// done. Each reload starts the comparisons again, with a new channel.
+    pub(crate) comparisons: Mutex<Option<mpsc::Sender<oneshot::Sender<()>>>>,
 }
 
 /// What is seen of the partner.
@@ -120,14 +120,14 @@ impl Shared {
             rate_limits: Mutex::default(),
             changes,
             partner,
-            comparisons: OnceLock::new(),
+            comparisons: Mutex::default(),
         })
     }
 
     /// Finds out now which alerts Alertmanager no longer has. It reports an end up to a minute
     /// later.
     pub async fn compare_with_alertmanager(&self) {
-        let Some(comparisons) = self.comparisons.get() else {
+        let Some(comparisons) = lock(&self.comparisons).clone() else {
             return;
         };
         let (request, done) = oneshot::channel();

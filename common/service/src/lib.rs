@@ -74,7 +74,7 @@
 //!             .ready(roles.readiness())
 //!             .route(Route::get("/hello", |_request| async { Answer::text(200, "hello\n") }));
 //!         let listeners = Listeners::bind(&["127.0.0.1:9134".into()])?;
-//!         Program::new(site, listeners).run().await
+//!         Program::new(site).run(listeners).await
 //!     });
 //!     match outcome { Ok(()) => ExitCode::SUCCESS, Err(_) => ExitCode::FAILURE }
 //! }

@@ -5,7 +5,6 @@ use std::error::Error;
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::sync::oneshot;
 use tokio::time::MissedTickBehavior;
 
 use crate::failure::{Failure, FailureKind, chain};
@@ -29,7 +28,6 @@ const LOG_FLUSH: Duration = Duration::from_millis(500);
 /// A program that serves until SIGTERM or SIGINT.
 pub struct Program {
     site: Site,
-    listeners: Listeners,
     limits: Limits,
     reload: Option<Reloader>,
     web_config: Option<WebConfig>,
@@ -38,10 +36,9 @@ pub struct Program {
 impl Program {
     /// A program with [`Limits::default`] and without reload.
     #[must_use]
-    pub fn new(site: Site, listeners: Listeners) -> Program {
+    pub fn new(site: Site) -> Program {
         Program {
             site,
-            listeners,
             limits: Limits::default(),
             reload: None,
             web_config: None,
@@ -78,46 +75,70 @@ impl Program {
     ///
     /// # Errors
     /// A socket, a thread or a signal handler cannot be created.
-    pub async fn run(self) -> Result<(), Failure> {
+    pub async fn run(self, listeners: Listeners) -> Result<(), Failure> {
         let mut signals =
             Signals::install().map_err(|error| refused("the signal handlers").because(error))?;
+        let service = self.start()?;
         let never = std::future::pending::<()>();
-        self.run_until(&mut signals, never).await.map(drop)
+        service.serve_until(listeners, &mut signals, never).await?;
+        Ok(())
     }
 
-    /// The same for a program that starts its server anew: it also ends when `next` completes, and
-    /// then returns its value. A signal that arrives between two runs waits in `signals`.
+    /// Starts the threads of a program that changes its sockets or its site while it runs. Must be
+    /// called inside the runtime.
     ///
     /// # Errors
-    /// A socket or a thread cannot be created.
-    pub async fn run_until<T>(
-        self,
-        signals: &mut Signals,
-        next: impl Future<Output = T>,
-    ) -> Result<Option<T>, Failure> {
+    /// A thread cannot be started.
+    pub fn start(self) -> Result<Service, Failure> {
         let reload = self.reload.map(reload_worker).transpose()?;
         let mut site = self.site;
         site.reload = reload.clone();
-        for address in self.listeners.addresses() {
-            tracing::info!(%address, version = site.about.version, "listening");
+        Ok(Service {
+            version: site.about.version,
+            server: Server::new(site, self.limits, self.web_config)?,
+            reload,
+        })
+    }
+}
+
+/// A [`Program`] that is ready to serve.
+pub struct Service {
+    version: &'static str,
+    server: Server,
+    reload: Option<Reload>,
+}
+
+impl Service {
+    /// Serves on these sockets, and closes them at the end.
+    ///
+    /// At SIGTERM or SIGINT it waits for running requests, and returns `None`. When `next`
+    /// completes, it returns that value at once, because the request for a reload may be waiting
+    /// for what the caller does next. A signal that arrives between two calls waits in `signals`.
+    ///
+    /// # Errors
+    /// A socket cannot be used.
+    pub async fn serve_until<T>(
+        &self,
+        listeners: Listeners,
+        signals: &mut Signals,
+        next: impl Future<Output = T>,
+    ) -> Result<Option<T>, Failure> {
+        for address in listeners.addresses() {
+            tracing::info!(%address, version = self.version, "listening");
         }
-        let (finish, finished) = oneshot::channel::<()>();
-        let server = Server::new(site, self.listeners, self.limits)
-            .web_config(self.web_config)
-            .run(async {
-                let _ = finished.await;
-            });
-        let serving = async {
-            let next = tokio::select! {
-                () = handle_signals(signals, reload) => None,
+        let end = async {
+            tokio::select! {
+                () = handle_signals(signals, self.reload.clone()) => None,
                 next = next => Some(next),
-            };
-            drop(finish);
-            next
+            }
         };
-        let (served, next) = tokio::join!(server, serving);
-        log::flush(LOG_FLUSH);
-        served.map(|()| next)
+        let next = self.server.accept_until(listeners, end).await?;
+
+        if next.is_none() {
+            self.server.drained().await;
+            log::flush(LOG_FLUSH);
+        }
+        Ok(next)
     }
 }
 

@@ -49,6 +49,7 @@ mod quorum;
 mod reactions;
 mod recording;
 mod releases;
+mod reload;
 mod restarts;
 mod rings;
 mod router_faults;

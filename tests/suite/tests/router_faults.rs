@@ -22,10 +22,10 @@ use crate::actions::webhook;
 use crate::kubernetes::stack_values;
 use crate::lost_end::{post, send};
 
-struct Scene {
-    phone: Peer,
+pub(crate) struct Scene {
+    pub(crate) phone: Peer,
     mail: Scripted,
-    router: Router,
+    pub(crate) router: Router,
 }
 
 impl Scene {
@@ -46,20 +46,20 @@ impl Scene {
         })
     }
 
-    fn start() -> Result<Scene> {
+    pub(crate) fn start() -> Result<Scene> {
         let mut scene = Scene::prepare(None)?;
         scene.router.start()?;
         Ok(scene)
     }
 
-    fn edit(&self, from: &str, to: &str) -> Result<()> {
+    pub(crate) fn edit(&self, from: &str, to: &str) -> Result<()> {
         let text = fs::read_to_string(self.router.config())?;
         ensure!(text.contains(from), "no {from} in {text}");
         Ok(fs::write(self.router.config(), text.replace(from, to))?)
     }
 
     /// What a command says if it fails.
-    fn failure(&self, verb: &str) -> Result<String> {
+    pub(crate) fn failure(&self, verb: &str) -> Result<String> {
         let failed = self.router.program(verb)?.run(DEFAULT_TIMEOUT).err();
         Ok(format!(
             "{:#}",
@@ -67,11 +67,11 @@ impl Scene {
         ))
     }
 
-    fn run(&self, verb: &str) -> Result<String> {
+    pub(crate) fn run(&self, verb: &str) -> Result<String> {
         self.router.program(verb)?.run(DEFAULT_TIMEOUT)
     }
 
-    fn shows(&self, mark: char, text: &str) -> Result<Message> {
+    pub(crate) fn shows(&self, mark: char, text: &str) -> Result<Message> {
         let is_it = |message: &Message| {
             message.content().starts_with(mark) && message.content().contains(text)
         };
@@ -91,7 +91,7 @@ impl Scene {
         until(text, DEFAULT_TIMEOUT, find).with_context(|| self.router.log())
     }
 
-    fn lose_disk(&self) -> Result<()> {
+    pub(crate) fn lose_disk(&self) -> Result<()> {
         self.router.post(webhook().to_string().as_bytes()).map(drop)
     }
 }

@@ -2,6 +2,7 @@
 //! does not exist.
 
 use std::collections::BTreeSet;
+use std::net::SocketAddrV4;
 
 use gjallarhorn_client::{Method, Request};
 
@@ -130,6 +131,16 @@ fn listen(config: &Config, allow_unauthenticated: bool, wrong: &mut Vec<String>)
         }
     }
 
+    for (index, address) in config.listen.iter().enumerate() {
+        for earlier in &config.listen[..index] {
+            if overlap(earlier, address) {
+                wrong.push(format!(
+                    "listen: these addresses overlap, keep one of them: {earlier} and {address}"
+                ));
+            }
+        }
+    }
+
     // A proxy passes the requests of other machines to an address of this one.
     if open && !allow_unauthenticated && !config.is_open() && config.external_url.is_some() {
         wrong.push(
@@ -138,6 +149,24 @@ fn listen(config: &Config, allow_unauthenticated: bool, wrong: &mut Vec<String>)
                 .into(),
         );
     }
+}
+
+/// Whether no machine can listen on both addresses. For names and IPv6 that depends on the machine.
+fn overlap(one: &str, other: &str) -> bool {
+    let (Some(one), Some(other)) = (ipv4_of(one), ipv4_of(other)) else {
+        return false;
+    };
+    if one.port() != other.port() || one.port() == 0 {
+        return false;
+    }
+    one.ip() == other.ip() || one.ip().is_unspecified() || other.ip().is_unspecified()
+}
+
+fn ipv4_of(address: &str) -> Option<SocketAddrV4> {
+    if address.starts_with(':') {
+        return format!("0.0.0.0{address}").parse().ok();
+    }
+    address.parse().ok()
 }
 
 fn names(config: &Config, wrong: &mut Vec<String>) {

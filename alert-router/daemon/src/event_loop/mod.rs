@@ -85,7 +85,7 @@ impl EventLoop {
         shared: Arc<Shared>,
         writer: Writer,
         seq: u64,
-        keep: Keep,
+        keep: watch::Receiver<Keep>,
     ) -> (Self, EventSender) {
         let (sender, queue) = mpsc::channel(QUEUE);
         let event_loop = EventLoop {

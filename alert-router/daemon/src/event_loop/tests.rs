@@ -15,6 +15,15 @@ fn received(body: &[u8]) -> Event {
     event_of("am", &DeliveryId::default(), body, &Default::default())
 }
 
+fn keep_all() -> watch::Receiver<Keep> {
+    let keep = Keep {
+        raw_ms: i64::MAX,
+        ledger_ms: i64::MAX,
+        bytes: u64::MAX,
+    };
+    watch::channel(keep).1
+}
+
 /// What is not kept is not acknowledged: the sender must try again.
 #[tokio::test]
 async fn a_group_without_a_place_is_refused_and_a_known_one_is_not() {
@@ -36,12 +45,7 @@ async fn a_group_without_a_place_is_refused_and_a_known_one_is_not() {
     );
     let folder = TempDir::new().expect("a folder");
     let writer = Writer::start(folder.path()).expect("a thread");
-    let keep = Keep {
-        raw_ms: i64::MAX,
-        ledger_ms: i64::MAX,
-        bytes: u64::MAX,
-    };
-    let (mut event_loop, events) = EventLoop::new(shared.clone(), writer, 0, keep);
+    let (mut event_loop, events) = EventLoop::new(shared.clone(), writer, 0, keep_all());
     event_loop
         .start(Vec::new(), vec![configured], Ok(Note::default()))
         .await;
@@ -81,16 +85,11 @@ async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
             Metrics::new().expect("it is sound"),
         );
         let folder = TempDir::new().expect("a folder");
-        let keep = Keep {
-            raw_ms: i64::MAX,
-            ledger_ms: i64::MAX,
-            bytes: u64::MAX,
-        };
         let (mut event_loop, _events) = EventLoop::new(
             shared.clone(),
             Writer::start(folder.path()).unwrap(),
             0,
-            keep,
+            keep_all(),
         );
         let webhook = |group: &str| vec![Queued::with_bytes(received(&body(group)), body(group))];
         let configured = shared.engine().event_for_policy();

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{Engine, Timestamp};
+use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::journal::retention::Keep;
@@ -22,7 +23,8 @@ const TIDY: Duration = Duration::from_secs(60);
 /// When what is due.
 #[derive(Debug)]
 pub(super) struct Timer {
-    keep: Keep,
+    /// A reload can change the retention.
+    keep: watch::Receiver<Keep>,
     events: usize,
     bytes: usize,
     touched: bool,
@@ -35,7 +37,7 @@ pub(super) struct Timer {
 impl Timer {
     /// All timers start now.
     #[must_use]
-    pub(super) fn new(keep: Keep) -> Self {
+    pub(super) fn new(keep: watch::Receiver<Keep>) -> Self {
         let now = Instant::now();
         Timer {
             keep,
@@ -81,7 +83,7 @@ impl Timer {
             return None;
         }
         self.prune = Instant::now();
-        Some(self.keep)
+        Some(*self.keep.borrow())
     }
 
     /// When to ask [`Timer::fall_due`] again: when the engine wants it, but after `longest` at the

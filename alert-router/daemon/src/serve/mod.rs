@@ -2,37 +2,37 @@
 //!
 //! `settings` reads all that can fail, and falls back to the last good file. `boot` restores the
 //! engine from the journal, and `parts` starts all that depends on the configuration, with the
-//! `pages` that the program passes in. A reload replaces those parts, and keeps the engine and the
-//! `sockets`. Everything is stopped in the order in which nothing is lost: first the HTTP server,
-//! then the workers, then the event loop.
+//! `pages` that the program passes in. A `reload` replaces those parts, and keeps the engine and
+//! the `sockets`. A file becomes the last good one only when all of it is in force. Everything is
+//! stopped in the order in which nothing is lost: first the HTTP server, then the workers, then the
+//! event loop.
 
 mod boot;
 mod pages;
 mod parts;
+mod reload;
 mod settings;
 mod sockets;
 
-use std::path::PathBuf;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use gjallarhorn_engine::Part;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::Listeners;
-use gjallarhorn_service::program::Program;
+use gjallarhorn_service::program::{Program, Service};
+use gjallarhorn_service::runtime;
 use gjallarhorn_service::signal::Signals;
-use gjallarhorn_service::{lock, runtime};
 use tokio::sync::{mpsc, watch};
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{info, warn};
 
-use crate::config::Config;
 use crate::event_loop::{EventLoop, EventSender};
 use crate::journal::Writer;
 use crate::journal::retention::Keep;
 use crate::shared::Shared;
 use parts::Parts;
+use reload::{Reload, Request};
 
 pub use pages::{Daemon, MakePages, Pages};
 pub use settings::{Loader, Refusal, Settings};
@@ -40,8 +40,6 @@ pub use sockets::Sockets;
 
 /// How long notifications in flight may take to be answered while the router shuts down.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
-/// How often a router that could not start as configured tries that again.
-const RETRY: Duration = Duration::from_secs(30);
 
 /// Serves with these settings, and with those of each reload, until the process is told to stop.
 /// Blocks.
@@ -49,114 +47,133 @@ const RETRY: Duration = Duration::from_secs(30);
 /// # Errors
 /// The journal is of a later release, or a part cannot be started.
 pub fn serve(loader: Loader, settings: Settings, sockets: Sockets, pages: MakePages) -> Result<()> {
-    runtime::block_on(serve_each(loader, settings, sockets, pages))
+    runtime::block_on(async {
+        let core = Core::start(&settings).await?;
+        let state_dir = settings.content.config.state_dir.clone();
+        let (reload, requests) = Reload::new(loader.clone(), state_dir);
+        let mut router = Router {
+            core,
+            loader,
+            reload,
+            sockets,
+            pages,
+        };
+
+        let served = router.serve(settings, requests).await;
+        router.core.stop().await;
+        info!("stopped");
+        served
+    })
 }
 
-async fn serve_each(
+/// What lasts from the start to the end of the process.
+struct Router {
+    core: Core,
     loader: Loader,
-    mut settings: Settings,
+    reload: Reload,
     sockets: Sockets,
     pages: MakePages,
-) -> Result<()> {
-    let mut core = Core::start(&settings).await?;
-    let mut signals = Signals::install().context("install the signal handlers")?;
-    let (next, mut reloads) = mpsc::unbounded_channel();
-    let mut reload = Reload {
-        loader,
-        state_dir: core.storage.state_dir.clone(),
-        sockets: Arc::new(Mutex::new(sockets)),
-        next,
-    };
-    loop {
-        let served = core
-            .serve(settings, pages, &reload, &mut signals, reloads.recv())
-            .await;
-        settings = match served {
-            Ok(Some(settings)) => settings,
-            ended => {
-                core.stop().await;
-                info!("stopped");
-                return ended.map(drop);
-            }
-        };
-        if core.storage == Storage::of(&settings.content.config) {
-            core.configure(&settings).await?;
+}
+
+/// What runs with one configuration.
+struct InForce {
+    parts: Parts,
+    service: Service,
+    /// See [`Settings::is_closed`].
+    is_closed: bool,
+}
+
+impl Router {
+    async fn serve(
+        &mut self,
+        settings: Settings,
+        mut requests: mpsc::UnboundedReceiver<Request>,
+    ) -> Result<()> {
+        let mut signals = Signals::install().context("install the signal handlers")?;
+        let is_fallback = settings.fault.is_some();
+        let content = settings.content.clone();
+        let mut in_force = self.start(settings).await?;
+
+        if is_fallback {
+            in_force.parts.others.spawn(self.reload.clone().retry());
         } else {
-            core.stop().await;
-            core = Core::start(&settings).await?;
-            reload.state_dir.clone_from(&core.storage.state_dir);
+            let loader = self.loader.clone();
+            spawn_blocking(move || loader.keep(&content)).await?;
         }
-    }
-}
 
-/// Reads new settings, and hands them to [`serve`].
-#[derive(Clone)]
-struct Reload {
-    loader: Loader,
-    /// That of the settings in force.
-    state_dir: PathBuf,
-    sockets: Arc<Mutex<Sockets>>,
-    next: mpsc::UnboundedSender<Settings>,
-}
-
-impl Reload {
-    /// Blocks.
-    fn run(&self) -> Result<(), Refusal> {
-        let settings = self.loader.reload(&self.state_dir, |addresses| {
-            let sockets = lock(&self.sockets);
-            sockets.may_change_to(addresses)
-        })?;
-        // A router that shuts down reads the file at its next start.
-        let _ = self.next.send(settings);
-        Ok(())
-    }
-
-    /// Runs until the file can be used. A secret or an address may be there only later in a boot.
-    async fn retry(self) {
         loop {
-            tokio::time::sleep(RETRY).await;
-            let reload = self.clone();
-            if let Ok(Ok(())) = spawn_blocking(move || reload.run()).await {
-                return info!("the configuration can be used now");
+            // The sockets of systemd stay bound while the router is closed.
+            let listeners = if in_force.is_closed {
+                Listeners::bound(Vec::new())
+            } else {
+                self.sockets.listeners()?
+            };
+            let service = &in_force.service;
+            let served = service.serve_until(listeners, &mut signals, requests.recv());
+            match served.await {
+                Ok(Some(Some(request))) => in_force = self.replace(in_force, request).await?,
+                ended => {
+                    in_force.parts.stop().await;
+                    return Ok(ended.map(drop)?);
+                }
             }
         }
     }
 
-    /// The sockets for these settings.
-    fn listeners(&self, settings: &Settings) -> Result<Listeners> {
-        let mut sockets = lock(&self.sockets);
-        if settings.is_closed {
-            // Alertmanager and Prometheus should be refused at once, and not wait.
-            sockets.change_to(&[])?;
-            return Ok(Listeners::bound(Vec::new()));
-        }
-        sockets.change_to(&settings.content.config.listen)?;
-        sockets.listeners()
+    /// Starts all that depends on the configuration, apart from the sockets.
+    async fn start(&self, settings: Settings) -> Result<InForce> {
+        let shared = self.core.shared.clone();
+        let events = self.core.events.clone();
+        let (parts, site) = Parts::start(&settings, &shared, &events, self.pages).await?;
+
+        let reload = self.reload.clone();
+        let service = Program::new(site)
+            .web_config(settings.web_config)
+            .reload(move || reload.run_or_alert(&shared, &events))
+            .start()?;
+        Ok(InForce {
+            parts,
+            service,
+            is_closed: settings.is_closed,
+        })
     }
-}
 
-/// What the journal is made with.
-#[derive(PartialEq)]
-struct Storage {
-    state_dir: PathBuf,
-    keep: Keep,
-}
-
-impl Storage {
-    fn of(config: &Config) -> Storage {
-        Storage {
-            state_dir: config.state_dir.clone(),
-            keep: boot::retention(config),
+    /// Puts the settings of a reload in force, or refuses them. Fails only if the last good file
+    /// cannot run either.
+    async fn replace(&mut self, old: InForce, request: Request) -> Result<InForce> {
+        let Request { settings, outcome } = request;
+        if let Err(error) = self.sockets.change_to(settings.addresses()) {
+            let _ = outcome.send(Err(self.loader.refuse_addresses(error)));
+            return Ok(old);
         }
+
+        old.parts.stop().await;
+        self.core.configure(&settings).await?;
+        let refusal = match self.start(settings).await {
+            Ok(new) => {
+                let _ = outcome.send(Ok(()));
+                return Ok(new);
+            }
+            Err(error) => self.loader.refuse_file(error),
+        };
+
+        let Some(last_good) = self.loader.fall_back(&refusal) else {
+            return Err(refusal.error);
+        };
+        self.sockets.change_to(last_good.addresses())?;
+        self.core.configure(&last_good).await?;
+        let restored = self.start(last_good).await?;
+        let _ = outcome.send(Err(refusal));
+        Ok(restored)
     }
 }
 
 /// The engine and its journal. They outlast a reload, because on a full disk only the memory has
 /// the state.
 struct Core {
-    storage: Storage,
     shared: Arc<Shared>,
     events: EventSender,
+    retention: watch::Sender<Keep>,
     stop: watch::Sender<bool>,
     event_loop: JoinHandle<()>,
 }
@@ -164,21 +181,21 @@ struct Core {
 impl Core {
     async fn start(settings: &Settings) -> Result<Core> {
         let config = &settings.content.config;
-        let storage = Storage::of(config);
-        let mut writer = Writer::start(&storage.state_dir).context("start the journal's thread")?;
+        let mut writer = Writer::start(&config.state_dir).context("start the journal's thread")?;
         let booted = boot::restore(&mut writer, settings.policy.clone(), config).await?;
         let shared = booted.shared;
         *shared.rate_limits() = booted.rate_limits;
-        let (mut event_loop, events) =
-            EventLoop::new(shared.clone(), writer, booted.seq, storage.keep);
+
+        let (retention, keep) = watch::channel(boot::retention(config));
+        let (mut event_loop, events) = EventLoop::new(shared.clone(), writer, booted.seq, keep);
         event_loop
             .start(booted.rows, booted.first, booted.opened)
             .await;
         let (stop, stopped) = watch::channel(false);
         Ok(Core {
-            storage,
             shared,
             events,
+            retention,
             stop,
             event_loop: tokio::spawn(event_loop.run(stopped)),
         })
@@ -186,7 +203,9 @@ impl Core {
 
     /// Tells the engine after a reload what [`boot::restore`] tells it at a start.
     async fn configure(&self, settings: &Settings) -> Result<()> {
-        for sender in settings.content.config.senders.keys() {
+        let config = &settings.content.config;
+        self.retention.send_replace(boot::retention(config));
+        for sender in config.senders.keys() {
             self.shared.metrics.expect_sender(sender);
         }
         self.shared.engine().set_policy(settings.policy.clone());
@@ -199,43 +218,6 @@ impl Core {
             self.events.apply(interrupted).await?;
         }
         Ok(())
-    }
-
-    /// Serves until the process is told to stop, or until there are `next` settings.
-    async fn serve(
-        &self,
-        settings: Settings,
-        pages: MakePages,
-        reload: &Reload,
-        signals: &mut Signals,
-        next: impl Future<Output = Option<Settings>>,
-    ) -> Result<Option<Settings>> {
-        let listeners = reload.listeners(&settings)?;
-        let (mut parts, site) = Parts::start(&settings, &self.shared, &self.events, pages).await?;
-        if settings.fault.is_some() {
-            parts.others.spawn(reload.clone().retry());
-        }
-        let reload = reload.clone();
-        let shared = self.shared.clone();
-        let events = self.events.clone();
-        let reload_or_ring = move || {
-            let Err(refusal) = reload.run() else {
-                return Ok("the configuration is in force".to_owned());
-            };
-            let fault = Some(refusal.fault());
-            let event = shared.engine().event_for_fault(Part::Configuration, fault);
-            if let Some(event) = event {
-                events.submit_blocking(event)?;
-            }
-            Err(format!("{:#}", refusal.error).into())
-        };
-        let served = Program::new(site, listeners)
-            .web_config(settings.web_config)
-            .reload(reload_or_ring)
-            .run_until(signals, next)
-            .await;
-        parts.stop().await;
-        Ok(served?.flatten())
     }
 
     async fn stop(self) {

@@ -22,6 +22,9 @@ use crate::config::{Config, last_good};
 use crate::installation::machine;
 use crate::secrets::Credentials;
 
+const CORRECT_IT: &str = "`sudo gjallarhorn-router check` names the mistake. Correct it, then `sudo systemctl reload gjallarhorn-router`";
+const MOVE_STATE: &str = "A new state_dir needs a restart. Stop the router, move all files of the old directory into the new one, and start it again";
+
 /// All that can fail is in here, so that the parts of the router start with it.
 #[derive(Debug)]
 pub struct Settings {
@@ -53,6 +56,8 @@ pub struct Refusal {
     pub is_in_file: bool,
     /// The file and its mistake, for a message. The error may quote a secret that was typed there.
     place: String,
+    /// What the message tells its reader to do.
+    action: &'static str,
 }
 
 impl Refusal {
@@ -61,6 +66,7 @@ impl Refusal {
             error,
             is_in_file: false,
             place: place.into(),
+            action: CORRECT_IT,
         }
     }
 
@@ -69,6 +75,7 @@ impl Refusal {
         let place = &self.place;
         fault(
             &format!("alert router cannot use its configuration ({place}), the last good one runs"),
+            self.action,
             "Alerts are delivered as before. Nothing of the new configuration is in force.",
         )
     }
@@ -77,44 +84,67 @@ impl Refusal {
 impl Loader {
     /// The settings and the sockets for a start.
     pub fn start(&self) -> Result<(Settings, Sockets), Refusal> {
-        let refusal = match self.accept(&self.source, Sockets::open) {
+        let refusal = match self.start_with_file() {
             Ok(started) => return Ok(started),
             Err(refusal) => refusal,
         };
-        let Some(started) = self.fall_back(&refusal) else {
+        let Some(settings) = self.fall_back(&refusal) else {
+            return Err(refusal);
+        };
+        let Ok(sockets) = Sockets::open(settings.addresses()) else {
             return Err(refusal);
         };
         error!(
             error = format!("{:#}", refusal.error),
             "cannot start as configured, alerts are delivered with what works"
         );
-        Ok(started)
+        Ok((settings, sockets))
     }
 
-    /// The settings for a reload of a router with this `state_dir`. `may_listen` tries their
-    /// addresses.
-    pub(super) fn reload(
-        &self,
-        state_dir: &Path,
-        may_listen: impl Fn(&[String]) -> Result<()>,
-    ) -> Result<Settings, Refusal> {
+    fn start_with_file(&self) -> Result<(Settings, Sockets), Refusal> {
+        let settings = self.whole(self.read_file(&self.source)?)?;
+        let sockets =
+            Sockets::open(settings.addresses()).map_err(|error| self.refuse_addresses(error))?;
+        Ok((settings, sockets))
+    }
+
+    /// The settings for a reload of a router with this `state_dir`. Blocks.
+    pub(super) fn reload(&self, state_dir: &Path) -> Result<Settings, Refusal> {
         // A damaged file may no longer say where its copy is.
         let mut of_copy = self.source.clone();
         of_copy.overrides.state_dir = Some(state_dir.to_owned());
-        Ok(self.accept(&of_copy, may_listen)?.0)
+        let content = self.read_file(&of_copy)?;
+
+        // The new directory has no open alert, mute or maintenance.
+        let wanted = &content.config.state_dir;
+        if wanted != state_dir {
+            let error = anyhow!(
+                "the router runs with {}, and the file names {}. {MOVE_STATE}",
+                state_dir.display(),
+                wanted.display()
+            );
+            return Err(Refusal {
+                action: MOVE_STATE,
+                ..Refusal::at(format!("state_dir in {}", self.file_name()), error)
+            });
+        }
+
+        self.whole(content)
     }
 
-    /// Makes the file the last good one, or refuses it. `of_copy` leads to the last good file.
-    fn accept<T>(
-        &self,
-        of_copy: &Source,
-        listen: impl Fn(&[String]) -> Result<T>,
-    ) -> Result<(Settings, T), Refusal> {
-        let settings = self.whole(self.read_file(of_copy)?)?;
-        let sockets = listen(&settings.content.config.listen)
-            .map_err(|error| Refusal::at(format!("listen in {}", self.file_name()), error))?;
-        last_good::store(&self.source, &settings.content);
-        Ok((settings, sockets))
+    /// Makes a file the last good one. All of it must be in force. Blocks.
+    pub(super) fn keep(&self, content: &Content) {
+        last_good::store(&self.source, content);
+    }
+
+    /// The refusal of a file whose `listen` cannot be bound.
+    pub(super) fn refuse_addresses(&self, error: anyhow::Error) -> Refusal {
+        Refusal::at(format!("listen in {}", self.file_name()), error)
+    }
+
+    /// The refusal of a file with which a part of the router does not start.
+    pub(super) fn refuse_file(&self, error: anyhow::Error) -> Refusal {
+        Refusal::at(self.file_name(), error)
     }
 
     fn read_file(&self, of_copy: &Source) -> Result<Content, Refusal> {
@@ -144,11 +174,11 @@ impl Loader {
             .map_err(|error| Refusal::at("web.yaml", error.into()))?;
         let credentials = all_credentials(&content.config)
             .map_err(|error| Refusal::at(format!("secret or certificate in {name}"), error))?;
-        Settings::new(content, credentials, web_config).map_err(|error| Refusal::at(name, error))
+        Settings::new(content, credentials, web_config).map_err(|error| self.refuse_file(error))
     }
 
     /// The last good settings, without the files that cannot be used by now.
-    fn fall_back(&self, refusal: &Refusal) -> Option<(Settings, Sockets)> {
+    pub(super) fn fall_back(&self, refusal: &Refusal) -> Option<Settings> {
         let last = last_good::load(&self.source)?;
         let mut certificates = last.config.certificate_files();
         certificates.retain(|path| is_certificate(path));
@@ -170,13 +200,11 @@ impl Loader {
         } else {
             self.incomplete(&without_secret(&last.config, &credentials))
         };
-        let sockets = Sockets::open(&last.config.listen).ok()?;
-        let settings = Settings {
+        Some(Settings {
             is_closed: web_config.is_err(),
             fault: Some(fault),
             ..Settings::new(last, credentials, web_config.ok().flatten()).ok()?
-        };
-        Some((settings, sockets))
+        })
     }
 
     /// `unusable` are the targets without their secret.
@@ -193,6 +221,7 @@ impl Loader {
         };
         fault(
             &summary,
+            CORRECT_IT,
             "It runs without what it cannot use. Alerts for a target that lacks its secret wait.",
         )
     }
@@ -221,6 +250,15 @@ impl Settings {
             fault: None,
             is_closed: false,
         })
+    }
+
+    /// The addresses to listen on. A closed router has none, so that Alertmanager and Prometheus
+    /// are refused at once and do not wait.
+    pub(super) fn addresses(&self) -> &[String] {
+        if self.is_closed {
+            return &[];
+        }
+        &self.content.config.listen
     }
 }
 
@@ -271,11 +309,11 @@ fn is_certificate(path: &Path) -> bool {
         .is_ok_and(|read| try_certificate(read.certificate(Some(path))).is_ok())
 }
 
-fn fault(summary: &str, description: &str) -> Fault {
+fn fault(summary: &str, action: &str, description: &str) -> Fault {
     Fault::new(
         &machine(),
         summary,
-        "`sudo gjallarhorn-router check` names the mistake. Correct it, then `sudo systemctl reload gjallarhorn-router`",
+        action,
         description,
         "alert router runs with its configuration",
     )

@@ -18,14 +18,10 @@ impl Sockets {
                 listeners,
                 addresses: None,
             }),
-            None => Ok(Sockets::bound(Listeners::bind(addresses)?, addresses)),
-        }
-    }
-
-    pub(crate) fn bound(listeners: Listeners, addresses: &[String]) -> Sockets {
-        Sockets {
-            listeners,
-            addresses: Some(addresses.to_vec()),
+            None => Ok(Sockets {
+                listeners: Listeners::bind(addresses)?,
+                addresses: Some(addresses.to_vec()),
+            }),
         }
     }
 
@@ -34,37 +30,20 @@ impl Sockets {
         Ok(self.listeners.try_clone()?)
     }
 
-    fn differ_from(&self, addresses: &[String]) -> bool {
-        self.addresses.as_ref().is_some_and(|own| own != addresses)
-    }
-
-    /// Tries whether [`Sockets::change_to`] will work.
-    pub(super) fn may_change_to(&self, addresses: &[String]) -> Result<()> {
-        if !self.differ_from(addresses) {
+    /// Listens on these addresses from now on. After an error the old ones stay. The server must
+    /// have closed its sockets.
+    pub(super) fn change_to(&mut self, addresses: &[String]) -> Result<()> {
+        let Some(own) = &mut self.addresses else {
+            return Ok(());
+        };
+        // A change that failed may have cost an address that the machine lacked at that moment.
+        let is_complete = self.listeners.addresses().len() == own.len();
+        if own == addresses && is_complete {
             return Ok(());
         }
-        let own = self.listeners.addresses();
-        let mut probes = Vec::new();
-        for address in addresses {
-            let (host, port) = address.rsplit_once(':').unwrap_or_default();
-            // Our own port is free by then, so only the address must be one of this machine.
-            if own.iter().any(|own| port.parse() == Ok(own.port())) {
-                probes.push(format!("{host}:0"));
-            } else {
-                probes.push(address.clone());
-            }
-        }
-        Listeners::bind(&probes)?;
-        Ok(())
-    }
 
-    /// Listens on these addresses from now on. The server must have ended.
-    pub(super) fn change_to(&mut self, addresses: &[String]) -> Result<()> {
-        if self.differ_from(addresses) {
-            // The old sockets are closed first, because they may have the same port.
-            self.listeners = Listeners::bound(Vec::new());
-            *self = Sockets::bound(Listeners::bind(addresses)?, addresses);
-        }
+        self.listeners.rebind(addresses)?;
+        *own = addresses.to_vec();
         Ok(())
     }
 }

@@ -19,9 +19,44 @@ impl Listeners {
     /// `malformed`: not an address; `refused`: the address is in use or does not belong to this
     /// machine.
     pub fn bind(addresses: &[String]) -> Result<Listeners, Failure> {
-        let sockets: Result<Vec<_>, _> =
-            addresses.iter().map(|address| bind_one(address)).collect();
-        Ok(Listeners { sockets: sockets? })
+        let mut listeners = Listeners::bound(Vec::new());
+        for address in addresses {
+            let socket = bind_one(address, &listeners.addresses())?;
+            listeners.sockets.push(socket);
+        }
+        Ok(listeners)
+    }
+
+    /// Binds these addresses in place of the present ones. No clone may be open.
+    ///
+    /// # Errors
+    /// As [`Listeners::bind`]. The present addresses stay then.
+    pub fn rebind(&mut self, addresses: &[String]) -> Result<(), Failure> {
+        // A socket must be closed before another address can have its port.
+        let mut closed = Vec::new();
+        self.sockets.retain(|socket| match socket.local_addr() {
+            Ok(own) if addresses.iter().any(|address| has_port_of(address, own)) => {
+                closed.push(own);
+                false
+            }
+            _ => true,
+        });
+
+        let failure = match Listeners::bind(addresses) {
+            Ok(listeners) => {
+                *self = listeners;
+                return Ok(());
+            }
+            Err(failure) => failure,
+        };
+
+        for address in closed {
+            match TcpListener::bind(address) {
+                Ok(socket) => self.sockets.push(socket),
+                Err(error) => tracing::error!(%address, %error, "cannot listen here again"),
+            }
+        }
+        Err(failure)
     }
 
     /// The sockets that systemd passed to this process (`LISTEN_FDS`), if there are any.
@@ -74,7 +109,13 @@ impl Listeners {
     }
 }
 
-fn bind_one(address: &str) -> Result<TcpListener, Failure> {
+fn has_port_of(address: &str, other: SocketAddr) -> bool {
+    let port = address.rsplit(':').next().unwrap_or_default();
+    port.parse() == Ok(other.port())
+}
+
+/// `earlier` are the addresses of the same list that are bound already.
+fn bind_one(address: &str, earlier: &[SocketAddr]) -> Result<TcpListener, Failure> {
     let failed = |kind, why: String| Failure::new(kind, "listen on", address).because(why);
     let resolved = resolve(address).map_err(|error| {
         let why = match error.kind() {
@@ -87,7 +128,7 @@ fn bind_one(address: &str) -> Result<TcpListener, Failure> {
     })?;
     TcpListener::bind(resolved.as_slice()).map_err(|error| {
         let why = match error.kind() {
-            io::ErrorKind::AddrInUse => in_use(address),
+            io::ErrorKind::AddrInUse => in_use(address, earlier),
             io::ErrorKind::AddrNotAvailable => {
                 "this machine does not have this address; `ip address` lists those it has".into()
             }
@@ -99,7 +140,11 @@ fn bind_one(address: &str) -> Result<TcpListener, Failure> {
 
 /// The error for an address in use. Both programs have the flag `--web.listen-address`, which
 /// overrides their configuration.
-fn in_use(address: &str) -> String {
+fn in_use(address: &str, earlier: &[SocketAddr]) -> String {
+    if let Some(own) = earlier.iter().find(|own| has_port_of(address, **own)) {
+        return format!("it overlaps with {own} in the same list. Keep one of the two");
+    }
+
     let port = address.rsplit(':').next().unwrap_or_default();
     format!(
         "another program uses this port. `sudo ss -ltnp 'sport = :{port}'` shows which; use --web.listen-address to listen on \

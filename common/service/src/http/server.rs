@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{OwnedSemaphorePermit, watch};
+use tokio::task::JoinSet;
 
 use super::connection;
 use super::dispatcher::Dispatcher;
@@ -21,61 +22,59 @@ use crate::failure::{Failure, FailureKind};
 /// The pause after a failed accept, for example when no file descriptors are left.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(200);
 
-/// An HTTP server: a site and its sockets.
+/// An HTTP server for one site. The sockets on which it accepts connections may change.
 pub(crate) struct Server {
-    site: Site,
-    listeners: Listeners,
-    limits: Limits,
-    web_config: Option<WebConfig>,
+    dispatcher: Arc<Dispatcher>,
 }
 
 impl Server {
-    /// A server that accepts connections once [`Server::run`] is called.
-    #[must_use]
-    pub(crate) fn new(site: Site, listeners: Listeners, limits: Limits) -> Server {
-        Server {
-            site,
-            listeners,
-            limits,
-            web_config: None,
-        }
-    }
-
-    /// Sets TLS, users and headers.
-    #[must_use]
-    pub(crate) fn web_config(mut self, web_config: Option<WebConfig>) -> Server {
-        self.web_config = web_config;
-        self
-    }
-
-    /// Serves until `end` completes, then waits for running requests, at most [`Limits::drain`].
+    /// A server with the TLS, users and headers of `web_config`. Must be called inside the runtime.
     ///
     /// # Errors
-    /// `refused`: a socket or a thread cannot be used.
-    pub(crate) async fn run(self, end: impl Future<Output = ()>) -> Result<(), Failure> {
-        let protection = self.web_config.map(WebConfig::follow).transpose()?;
-        let dispatcher = Arc::new(Dispatcher::new(self.site, self.limits, protection));
+    /// `refused`: a thread cannot be started.
+    pub(crate) fn new(
+        site: Site,
+        limits: Limits,
+        web_config: Option<WebConfig>,
+    ) -> Result<Server, Failure> {
+        let protection = web_config.map(WebConfig::follow).transpose()?;
+        let dispatcher = Arc::new(Dispatcher::new(site, limits, protection));
+        Ok(Server { dispatcher })
+    }
+
+    /// Accepts connections until `end` completes, and then closes the sockets. Requests that have
+    /// begun go on.
+    ///
+    /// # Errors
+    /// `refused`: a socket cannot be used.
+    pub(crate) async fn accept_until<T>(
+        &self,
+        listeners: Listeners,
+        end: impl Future<Output = T>,
+    ) -> Result<T, Failure> {
         let (ending, ended) = watch::channel(false);
-        let mut tasks = Vec::new();
-        for socket in self.listeners.sockets {
+        let mut tasks = JoinSet::new();
+        for socket in listeners.sockets {
             let listener = into_tokio(socket).map_err(|error| {
                 Failure::new(FailureKind::Refused, "listen on", "a bound socket").because(error)
             })?;
-            tasks.push(tokio::spawn(accept(
+            tasks.spawn(accept(
                 listener,
-                Arc::clone(&dispatcher),
+                Arc::clone(&self.dispatcher),
                 ended.clone(),
-            )));
+            ));
         }
-        end.await;
+
+        let value = end.await;
         ending.send_replace(true);
-        dispatcher.drained().await;
-        for task in tasks {
-            task.abort();
-            // Its socket is closed only then, and the program may want the port again.
-            let _ = task.await;
-        }
-        Ok(())
+        // A socket is closed only when its task has ended, and the program may want the port again.
+        tasks.shutdown().await;
+        Ok(value)
+    }
+
+    /// Waits for the requests that have begun, at most [`Limits::drain`].
+    pub(crate) async fn drained(&self) {
+        self.dispatcher.drained().await;
     }
 }
 

@@ -135,10 +135,10 @@ pub(crate) fn service(arguments: &[String]) -> ExitCode {
             put_setting(&results, config.setting);
             Ok(format!("setting {}", config.setting))
         };
-        Program::new(Site::new(about).metrics(roles.scrape()), listeners)
+        Program::new(Site::new(about).metrics(roles.scrape()))
             .limits(limits)
             .reload(reload)
-            .run()
+            .run(listeners)
             .await
     });
     if outcome.is_ok() {

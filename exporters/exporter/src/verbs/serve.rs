@@ -35,10 +35,10 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
         // discovery take it, never the event loop.
         let manager = Arc::new(Mutex::new(manager));
         look_regularly(Arc::clone(&manager))?;
-        Program::new(site, listeners)
+        Program::new(site)
             .web_config(web_config)
             .reload(move || lock(&manager).reload())
-            .run()
+            .run(listeners)
             .await
     })?;
     Ok(ExitCode::SUCCESS)

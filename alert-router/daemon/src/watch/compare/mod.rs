@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{Engine, Timestamp, Why};
+use gjallarhorn_service::lock;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -41,7 +42,7 @@ pub(crate) fn start(
     tasks: &mut JoinSet<()>,
 ) {
     let (requests, mut requested) = mpsc::channel(1);
-    let _ = endpoint.shared.comparisons.set(requests);
+    *lock(&endpoint.shared.comparisons) = Some(requests);
 
     tasks.spawn(async move {
         let (mut comparison, mut failed) = (Comparison::default(), false);

@@ -54,15 +54,23 @@ struct Running {
     server: tokio::task::JoinHandle<()>,
 }
 
+/// Serves a site until the test ends.
+fn serve(site: Site, listeners: Listeners, web_config: Option<WebConfig>) {
+    let server = Server::new(site, Limits::default(), web_config).unwrap();
+    let never = std::future::pending::<()>();
+    tokio::spawn(async move { server.accept_until(listeners, never).await });
+}
+
 /// A server on a port of the system's choice.
 fn start(limits: Limits) -> Running {
     let reached = Arc::new(AtomicUsize::new(0));
     let listeners = Listeners::bind(&["127.0.0.1:0".into()]).unwrap();
     let address = listeners.addresses()[0];
-    let server = Server::new(site(&reached), listeners, limits);
+    let server = Server::new(site(&reached), limits, None).unwrap();
     let (end, ended) = oneshot::channel();
     let server = tokio::spawn(async move {
-        let _ = server.run(async { drop(ended.await) }).await;
+        let _ = server.accept_until(listeners, ended).await;
+        server.drained().await;
     });
     Running {
         address,

@@ -64,7 +64,7 @@ async fn a_program_that_is_not_ready_gives_the_reason() {
     let mut running = start(Limits::default());
     running.address = listeners.addresses()[0];
     let site = Site::new(ABOUT).ready(Arc::new(|| Err("2 polls".into())));
-    tokio::spawn(Server::new(site, listeners, Limits::default()).run(std::future::pending()));
+    serve(site, listeners, None);
     let answer = running.exchange(&get("/-/ready")).await;
     assert!(
         answer.starts_with("HTTP/1.1 503") && answer.ends_with("not ready: 2 polls\n"),
@@ -201,9 +201,7 @@ async fn several_addresses_of_both_families() {
     let listeners =
         Listeners::bind(&["127.0.0.1:0".into(), "[::1]:0".into(), ":0".into()]).unwrap();
     let addresses = listeners.addresses();
-    tokio::spawn(
-        Server::new(Site::new(ABOUT), listeners, Limits::default()).run(std::future::pending()),
-    );
+    serve(Site::new(ABOUT), listeners, None);
     let everywhere = SocketAddr::from((Ipv4Addr::LOCALHOST, addresses[2].port()));
     for address in [addresses[0], addresses[1], everywhere] {
         let mut stream = TcpStream::connect(address).await.unwrap();

@@ -62,9 +62,7 @@ impl Folder {
     fn start(&self) -> SocketAddr {
         let listeners = Listeners::bind(&["127.0.0.1:0".into()]).unwrap();
         let address = listeners.addresses()[0];
-        let server = Server::new(site(&Arc::default()), listeners, Limits::default());
-        let server = server.web_config(Some(self.open().unwrap()));
-        tokio::spawn(server.run(std::future::pending()));
+        serve(site(&Arc::default()), listeners, Some(self.open().unwrap()));
         address
     }
 
