@@ -6,7 +6,7 @@ use std::thread;
 use anyhow::{Context, Result};
 use gjallarhorn_rig::chain::{Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Peer};
-use gjallarhorn_rig::wait::DEFAULT_TIMEOUT;
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::tree;
 use serde_json::{Value, json};
 
@@ -40,8 +40,21 @@ fn webhook(alert: fn(usize, usize) -> Value, group: usize, count: usize) -> Vec<
         .into()
 }
 
+/// Returns the status. Like Alertmanager, it sends a body again for which the router was too slow,
+/// as it can be on a busy machine.
 fn post(router: &Router, body: &[u8]) -> u16 {
-    router.post(body).map_or(0, |reply| reply.status)
+    let answered = until("an answer in time", 10 * DEFAULT_TIMEOUT, || {
+        let Ok(reply) = router.post(body) else {
+            return Some(0);
+        };
+        let text = reply.text();
+        let was_too_slow = text.contains("took too long") || text.contains("are being read");
+        if reply.status == 503 && was_too_slow {
+            return None;
+        }
+        Some(reply.status)
+    });
+    answered.unwrap_or(0)
 }
 
 fn status_kib(pid: u32, name: &str) -> Option<u64> {

@@ -269,8 +269,9 @@ async fn read_body(route: &Route, head: &Head, mut body: Incoming) -> Result<Byt
             answer: Answer::text(400, "the body is incomplete\n"),
             close: true,
         }),
+        // A busy server may itself have been too slow, and Alertmanager repeats only after a 5xx.
         Err(_) => Err(Outcome {
-            answer: Answer::text(408, "the body took too long\n"),
+            answer: Answer::text(503, "the body took too long\n"),
             close: true,
         }),
     }

@@ -257,7 +257,7 @@ impl Route {
     }
 
     /// Sets how long the client may take to send the body; the default is 10 s. After that it gets
-    /// status 408.
+    /// status 503.
     #[must_use]
     pub fn body_deadline(mut self, deadline: Duration) -> Route {
         self.body_deadline = deadline;

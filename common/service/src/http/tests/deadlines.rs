@@ -46,11 +46,11 @@ async fn slow_headers_end_at_the_header_timeout() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_slow_body_gets_408_at_the_body_timeout() {
+async fn a_slow_body_gets_503_at_the_body_timeout() {
     let head = format!("POST /in HTTP/1.1\r\nhost: x\r\n{GOOD}content-length: 900\r\n\r\n");
     let (answer, took) = send_slowly(pipe(limits()), &head, "x").await;
     assert!(
-        answer.starts_with("HTTP/1.1 408") && answer.contains("connection: close"),
+        answer.starts_with("HTTP/1.1 503") && answer.contains("connection: close"),
         "{answer}"
     );
     assert!(
