@@ -63,8 +63,11 @@ fn paste(targets: &[NewTarget], file: &Path) -> String {
 
 fn choose(found: &[NewTarget], setup: &mut Setup<'_>) -> Result<Vec<NewTarget>, SetupError> {
     loop {
-        let answer = setup.ask("Which of them must exist? Numbers, `all`, or Enter for none: ")?;
-        match selected(&answer.unwrap_or_default(), found.len()) {
+        let question = "Which of them should be watched? Enter for all, numbers, or `none`: ";
+        let Some(answer) = setup.ask(question)? else {
+            return Ok(Vec::new());
+        };
+        match selected(&answer, found.len()) {
             Some(numbers) => {
                 return Ok(numbers
                     .into_iter()
@@ -72,17 +75,19 @@ fn choose(found: &[NewTarget], setup: &mut Setup<'_>) -> Result<Vec<NewTarget>, 
                     .collect());
             }
             None => setup.print(&format!(
-                "Please enter numbers from 1 to {}, as in: 1 3\n",
+                "Please enter `all`, `none`, or numbers from 1 to {}, as in: 1 3\n",
                 found.len()
             ))?,
         }
     }
 }
 
-/// The numbers of an answer, from 1; `None` if it is none.
+/// The numbers of an answer, from 1; `None` if the answer cannot be read.
 fn selected(answer: &str, count: usize) -> Option<Vec<usize>> {
-    if answer == "all" {
-        return Some((1..=count).collect());
+    match answer.to_lowercase().as_str() {
+        "" | "all" => return Some((1..=count).collect()),
+        "none" => return Some(Vec::new()),
+        _ => {}
     }
     let words = answer.split([' ', ',']).filter(|word| !word.is_empty());
     words
@@ -99,8 +104,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_answer_is_numbers_all_or_nothing() {
-        assert_eq!(selected("", 3), Some(vec![]));
+    fn enter_takes_all_and_none_must_be_typed() {
+        assert_eq!(selected("", 3), Some(vec![1, 2, 3]));
+        assert_eq!(selected("None", 3), Some(vec![]));
         assert_eq!(selected("all", 3), Some(vec![1, 2, 3]));
         assert_eq!(selected("1, 3", 3), Some(vec![1, 3]));
         for wrong in ["4", "0", "photos", "1 x"] {
