@@ -17,9 +17,6 @@ use crate::status::Status;
 
 /// How many seconds the service may take until it has read every source once.
 const READY: u64 = 60;
-/// Where the package puts the alert rules.
-const RULES: &str = "/usr/share/gjallarhorn-exporter/rules";
-const WITHOUT_PACKAGE: &str = "which `gjallarhorn-exporter rules FOLDER` writes";
 const NOT_READY: &str =
     "\nThis host is not ready. Correct what is listed above, and run `setup` again.\n";
 const CHANGE_JOBS: &str =
@@ -130,25 +127,14 @@ fn scrape_job(options: &Options, root: &Path) -> String {
     } else {
         format!(":{port}")
     };
-    let rules = if Path::new(RULES).is_dir() {
-        format!("{RULES}/*.yaml")
-    } else {
-        WITHOUT_PACKAGE.to_owned()
-    };
     format!(
         "
 This host is ready. On the machine that monitors it, run:
 
     sudo gjallarhorn-router setup {host}{own_port}
 
-Or, if you configure Prometheus by hand, add this to `scrape_configs:` in prometheus.yml:
-
-  - job_name: gjallarhorn-exporter
-    static_configs:
-      - targets: ['{host}:{port}']
-        labels: {{ instance: {host} }}
-
-Its `rule_files:` need the alert rules, {rules}
+Or, if you configure Prometheus by hand, add the target {host}:{port} and the rules. The steps are under \"Install\"
+in docs/rules.md, which the package has in /usr/share/doc/gjallarhorn-exporter.
 "
     )
 }
