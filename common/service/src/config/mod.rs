@@ -36,6 +36,9 @@ pub use url::BaseUrl;
 /// The largest configuration file.
 const LIMIT_BYTES: usize = 1024 * 1024;
 
+/// YAML does not take a non-breaking space for a space.
+const NO_BREAK: char = '\u{a0}';
+
 /// The usual cures for a text that is not YAML.
 const HINT: &str = "In this line and above it, check for tabs, wrong indentation, an open quote, \
                     a missing space after a colon, and missing quotes around a value that \
@@ -105,6 +108,31 @@ pub fn load_with_text<T: DeserializeOwned>(path: &Path) -> Result<(T, String), C
 /// # Errors
 /// [`ConfigError::Wrong`].
 pub fn parse<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, ConfigError> {
+    let error = match parse_as_written(file, text) {
+        Ok(config) => return Ok(config),
+        Err(error) => error,
+    };
+
+    // Text from a chat or a web page looks right, and the parser reports it at another place.
+    let has_one = |line: &str| line.split('#').next().unwrap_or(line).contains(NO_BREAK);
+    let Some(index) = text.lines().position(has_one) else {
+        return Err(error);
+    };
+    // Within a value such a space may be meant, and then the mistake is another one.
+    let with_spaces = parse_as_written::<T>(file, &text.replace(NO_BREAK, " "));
+    if with_spaces.is_err_and(|other| other.to_string() == error.to_string()) {
+        return Err(error);
+    }
+    Err(ConfigError::Wrong {
+        file: file.to_owned(),
+        line: index + 1,
+        message:
+            "this line has a non-breaking space. Replace each one in the file by a normal space"
+                .to_owned(),
+    })
+}
+
+fn parse_as_written<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, ConfigError> {
     let text = bounded::without_mark(text);
     let text = if is_empty(text) { "{}" } else { text };
     let wrong = |line, message| ConfigError::Wrong {

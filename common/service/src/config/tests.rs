@@ -279,6 +279,21 @@ fn what_is_not_yaml_gets_its_place_and_the_hint() {
 }
 
 #[test]
+fn a_non_breaking_space_is_named_if_it_is_the_cause() {
+    for (text, line) in [
+        ("level:\u{a0}info\nlisten: []", 1),
+        ("level: info\nzfs:\n\u{a0}\u{a0}interval: 5s", 3),
+        ("# a\u{a0}comment\nzfs:\n  interval:\u{a0}5s", 3),
+    ] {
+        let wanted = format!("c.yaml:{line}: this line has a non-breaking space");
+        assert!(refused(text).starts_with(&wanted), "{}", refused(text));
+    }
+
+    let other = refused("zfs:\n  interval: 5\u{a0}s\nlevl: info");
+    assert!(other.starts_with("c.yaml:3: unknown key `levl`"), "{other}");
+}
+
+#[test]
 fn invalid_yaml_is_reported_with_its_line() {
     let message = refused("listen: []\nzfs: {\n");
     assert!(message.starts_with("c.yaml:3: "), "{message}");
