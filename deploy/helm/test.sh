@@ -98,7 +98,7 @@ router
 [ "$out" = "$first" ] || fail "each render differs, so GitOps would restart the router"
 router --set router.login=false
 has 'login: false' "the login cannot be turned off"
-for values in image.tag=0.6.0 image.tag=latest monitoring.enabled=false; do
+for values in image.tag=0.7.0 image.tag=latest monitoring.enabled=false; do
   router --set $values
   has 'expect_rules: true' "with $values, rules that are not loaded are not reported"
 done

@@ -47,31 +47,7 @@ pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
 
 /// The alerts that the last release had in an optional group, and that are essential now. Every
 /// group pays for a list that is not empty, so empty it after a release.
-const MOVED: &[&str] = &[
-    "AioExhausted",
-    "BackupInFuture",
-    "BackupSpaceLow",
-    "BackupStaleLock",
-    "BackupTakesTooLong",
-    "BackupVerifyOverdue",
-    "BackupWatchedTwice",
-    "CertMismatch",
-    "DomainNotTolerated",
-    "DqliteCpuHigh",
-    "IdentityBroken",
-    "LeaderFlapping",
-    "NodeMachineIdDuplicate",
-    "NodeSwapWillReturn",
-    "PartialPartition",
-    "PiFanGone",
-    "PiFanStalled",
-    "PiRtcCellLow",
-    "RemovedNodeRunning",
-    "RoleTableDiffers",
-    "SplitView",
-    "StoreCorrupt",
-    "StoreGap",
-];
+const MOVED: &[&str] = &[];
 
 /// [`MOVED`], as the default of a field that tests replace.
 pub(crate) fn moved() -> &'static [&'static str] {

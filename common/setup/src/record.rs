@@ -18,7 +18,7 @@ use yaml_serde::Value;
 use crate::disk;
 use crate::plan::{File, Kind};
 use crate::show::print;
-use crate::yaml::{Edit, Renewal};
+use crate::yaml::Edit;
 
 const VERSION: u32 = 1;
 
@@ -127,25 +127,6 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
     pub fn has_added(&self, item: &Value) -> bool {
         let mut edits = self.files.iter().flat_map(|entry| &entry.edits);
         edits.any(|edit| edit.adds(item))
-    }
-
-    /// Replaces an old value in the items that a run has added to this file. Each item is changed
-    /// only once, so a person can go back to the old value.
-    pub fn renew(&self, file: &mut File<R>, value: &Renewal<'_>) {
-        let Some(Entry { edits, .. }) = self.files.iter().find(|entry| entry.path == file.path)
-        else {
-            return;
-        };
-        for (number, edit) in edits.iter().enumerate() {
-            let mut later = edits[number + 1..].iter();
-            if let Some([removal, renewed]) = edit.renewed(value)
-                && !later.any(|later| later.adds_like(&renewed))
-                && let Some(text) = edit.renew(file.text(), value)
-            {
-                file.new = Some(text);
-                file.edits.extend([removal, renewed]);
-            }
-        }
     }
 
     /// Notes a change before it is made.
@@ -257,68 +238,4 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
 
 fn hash(text: &str) -> String {
     BASE64_STANDARD.encode(Sha256::digest(text))
-}
-
-#[cfg(test)]
-mod tests {
-    use std::fs;
-
-    use super::*;
-    use crate::yaml::Action;
-
-    const WAIT: Renewal<'_> = Renewal {
-        key: "wait",
-        old: "10s",
-        new: "1s",
-    };
-    const THEIRS: &str = "wait: 10s\nroutes:\n  - {name: theirs, wait: 10s}\n";
-
-    /// One run of `setup`. Returns the text after it.
-    fn run(
-        record: &mut Record<()>,
-        path: &Path,
-        plan: impl Fn(&Record<()>, &mut File<()>),
-    ) -> String {
-        let mut file = File::shared(path, (), &[]).unwrap();
-        plan(record, &mut file);
-        record.note(&file).unwrap();
-        fs::write(path, file.text()).unwrap();
-        file.text().to_owned()
-    }
-
-    fn of_old_release(_: &Record<()>, file: &mut File<()>) {
-        let add = |action, item| Edit::new(action, "routes", item, "why");
-        let first = add(Action::Prepend, "name: first\nwait: 10s\nevery: 10s");
-        file.edit(first.known_by("name")).unwrap();
-        let set = add(Action::Append, "name: set\nwait: 10s");
-        file.edit(set.known_by("name")).unwrap();
-        file.edit(add(Action::Append, "to: last\nwait: 10s"))
-            .unwrap();
-    }
-
-    #[test]
-    fn only_our_old_value_is_renewed_once_and_undo_still_finds_the_items() {
-        let folder = tempfile::tempdir().unwrap();
-        let path = &folder.path().join("routes.yml");
-        let record = &mut Record::load(&folder.path().join("record")).unwrap();
-        let renew = |record: &Record<()>, file: &mut File<()>| record.renew(file, &WAIT);
-        fs::write(path, THEIRS).unwrap();
-        let with_new = |text: &str| text.replace("routes:\n", "routes:\n  - name: new\n");
-        let edited = with_new(&run(record, path, of_old_release))
-            .replace("every: 10s", "every: 10s # mine\n    more: 10s")
-            .replace("set\n    wait: 10s", "set\n    wait: 110s");
-        fs::write(path, &edited).unwrap();
-
-        let renewed = run(record, path, renew);
-        let wanted = edited.replace("\n    wait: 10s", "\n    wait: 1s");
-        assert_eq!(renewed, wanted);
-        assert_eq!(renewed.matches("wait: 1s").count(), 2);
-        let undone = |record: &Record<()>| record.undo(&[]).unwrap().pop().unwrap().new.unwrap();
-        assert_eq!(undone(record), with_new(THEIRS));
-        fs::write(path, format!("# later\n{renewed}")).unwrap();
-        assert_eq!(undone(record), format!("# later\n{}", with_new(THEIRS)));
-
-        fs::write(path, &edited).unwrap();
-        assert_eq!(run(record, path, renew), edited, "a person went back");
-    }
 }

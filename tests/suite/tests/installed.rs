@@ -211,7 +211,7 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         types(host, &others[1], &[("this one? [y/N]", "")])?;
     }
     types(&hosts[0], &first[0], &[])?;
-    let mut answers = vec![
+    let answers = [
         ("URL, token or address", webhook_url),
         ("reactions on? [y/N]", "y"),
         ("weekly report? [Y/n]", ""),
@@ -220,11 +220,6 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         ("services? [Y/n]", ""),
         ("ring? [Y/n]", ""),
     ];
-    // The test of an upgrade begins with the last release, which did not ask for a heartbeat.
-    let version = hosts[0].shell("gjallarhorn-router --version")?;
-    if version.contains(" 0.6.0") {
-        answers.retain(|(question, _)| *question != "URL for these requests");
-    }
     let screen = types(&hosts[0], &first[1], &answers)?;
     ensure!(
         screen.matches("]: ").count() == answers.len(),

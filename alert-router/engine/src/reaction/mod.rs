@@ -144,7 +144,8 @@ pub(crate) struct WatchedMessage {
     pub(crate) acknowledged: Firings,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) mute: Option<Mute>,
-    /// Those that 0.3.0 has made; they end by themselves. A partner of 0.6.0 needs the field.
+    /// Those that 0.3.0 has made; they end by themselves.
+    #[serde(default)]
     pub(crate) silences: Vec<ReactionSilence>,
     pub(crate) confirmation: Option<String>,
 }

@@ -1,5 +1,4 @@
-//! A mute as checkpoints and partners have it. A router of 0.4.0 reads and writes the same form,
-//! without `subject`.
+//! A mute as checkpoints and partners have it. A checkpoint of 0.4.0 has no `subject`.
 
 use std::collections::BTreeMap;
 

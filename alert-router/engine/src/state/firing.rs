@@ -20,8 +20,8 @@ pub(crate) struct Firing {
 #[serde(from = "Stored", into = "Stored")]
 pub(crate) struct History(pub(crate) Vec<Firing>);
 
-/// Arrays, because a group may have thousands of firings. The subjects are a field of their own, so
-/// that earlier releases read the rest.
+/// Arrays, because a group may have thousands of firings. The subjects are a field of their own,
+/// which checkpoints before 0.5.0 lack.
 #[derive(Serialize, Deserialize)]
 struct Stored {
     history: Vec<(u64, Timestamp, Timestamp)>,

@@ -46,17 +46,6 @@ pub struct Edit {
     key: Option<String>,
 }
 
-/// A value that earlier releases gave to a key of their items, and the one that replaces it.
-#[derive(Clone, Copy, Debug)]
-pub struct Renewal<'a> {
-    /// A key at the top of an item.
-    pub key: &'a str,
-    /// A text that needs no quotes.
-    pub old: &'a str,
-    /// The same.
-    pub new: &'a str,
-}
-
 impl Edit {
     /// `path` has dots between its parts.
     pub fn new(action: Action, path: &str, item: impl Into<String>, comment: &str) -> Edit {
@@ -84,41 +73,6 @@ impl Edit {
 
     pub(crate) fn adds(&self, item: &Value) -> bool {
         self.action != Action::Remove && tree(&self.item).is_ok_and(|own| own == *item)
-    }
-
-    /// The removal of this item, and the same edit with the new value. `None` unless it adds an
-    /// item with the old one.
-    pub(crate) fn renewed(&self, value: &Renewal<'_>) -> Option<[Edit; 2]> {
-        let line = |text| format!("\n{}: {text}\n", value.key);
-        let (old, new) = (line(value.old), line(value.new));
-        let item = format!("\n{}\n", self.item);
-        if self.action == Action::Remove || !item.contains(&old) {
-            return None;
-        }
-        let (mut removal, mut renewed) = (self.clone(), self.clone());
-        removal.action = Action::Remove;
-        renewed.item = item.replace(&old, &new).trim().to_owned();
-        Some([removal, renewed])
-    }
-
-    /// Whether it adds the item of another edit, or one that is known by the same key.
-    pub(crate) fn adds_like(&self, other: &Edit) -> bool {
-        let is_own = |item: Value| tree(&self.item).is_ok_and(|own| self.is_own(&own, &item));
-        self.action != Action::Remove && tree(&other.item).is_ok_and(is_own)
-    }
-
-    /// The text in which the item has the new value, and stays in its place. `None` if the item is
-    /// gone, has another value than the old one, or shares it through an alias.
-    pub(crate) fn renew(&self, text: &str, value: &Renewal<'_>) -> Option<String> {
-        let mut wanted = tree(text).ok()?;
-        let number = self.position(&wanted, &self.path).ok()??;
-        let item = list(&mut wanted, &self.path)?.get_mut(number)?;
-        *item.get_mut(value.key).filter(|now| **now == value.old)? = value.new.into();
-
-        choose(text, wanted, |text| {
-            let places = text.match_indices(value.old);
-            Vec::from_iter(places.map(|(at, old)| put(text, at..at + old.len(), value.new)))
-        })
     }
 
     /// The text with this change.

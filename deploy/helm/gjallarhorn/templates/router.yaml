@@ -12,7 +12,6 @@
 {{- if $.Values.monitoring.enabled }}
 {{- $defaults = merge $defaults (include "gjallarhorn.stack" $ | fromYaml).servers }}
 {{- end }}
-{{- /* Before 0.7.0, which `image.tag` may name, the router needs a login only with this key. */}}
 {{- $_ := set $defaults "login" (ne (toString .login) "false") }}
 {{- /* If the operator does not select the rules, its own Watchdog alert still arrives. Without the operator, the exporters need them too. */}}
 {{- $needsRules := or $.Values.monitoring.enabled $.Values.exporter.enabled $.Values.quorum.enabled $.Values.backup.enabled }}

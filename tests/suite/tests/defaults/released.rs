@@ -5,7 +5,7 @@ use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::DEFAULT_TIMEOUT;
 use gjallarhorn_suite::LAST_RELEASE;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::home_cluster::installation::documents;
 
@@ -50,7 +50,7 @@ fn set(chart: &[&str], stack: &[&str]) -> Result<Set> {
     let all = |files: &[&str]| -> Result<Vec<_>> { files.iter().map(|one| values(one)).collect() };
     Ok(Set {
         name: (*chart.last().context("no values")?).to_owned(),
-        chart: all(chart)?.into_iter().map(upgraded).collect(),
+        chart: all(chart)?,
         stack: all(stack)?,
         has_monitoring_host: false,
     })
@@ -63,19 +63,6 @@ fn values(file: &str) -> Result<Value> {
         Some(release) => Ok(release["spec"]["values"].take()),
         None => objects.pop().with_context(|| format!("{file} is empty")),
     }
-}
-
-/// Takes the steps of the changelog without which Helm refuses the upgrade.
-fn upgraded(mut values: Value) -> Value {
-    if let Some(Value::Object(rules)) = values.pointer_mut("/monitoring/rules")
-        && let Some(files) = rules.remove("house")
-    {
-        rules.insert("other_exporters".to_owned(), files);
-    }
-    if values["networkPolicy"]["enabled"] == false {
-        values["router"]["tokenSecret"] = json!("token");
-    }
-    values
 }
 
 fn git(arguments: &[&str]) -> Result<String> {

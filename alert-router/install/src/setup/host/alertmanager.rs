@@ -7,7 +7,7 @@
 use anyhow::{Context, Result};
 use gjallarhorn_daemon::catalogue::LABEL;
 use gjallarhorn_daemon::terminal::print;
-use gjallarhorn_setup::yaml::{self, Action, Edit, Renewal, items, quoted, texts};
+use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
 use yaml_serde::Value;
 
 use super::cluster::Other;
@@ -18,12 +18,6 @@ use super::{File, Reader, Record, first_files, network, pair_secrets, test_alert
 const RECEIVER: &str = "gjallarhorn";
 /// As in `deploy/alertmanager/alertmanager.yml`.
 const GROUPING: &str = "group_by: [alertname, instance, cluster]\ngroup_wait: 1s\ngroup_interval: 1m\nrepeat_interval: 4h";
-/// Up to 0.6.0, routes got the longer wait.
-const WAIT: Renewal<'_> = Renewal {
-    key: "group_wait",
-    old: "10s",
-    new: "1s",
-};
 /// The alerts that the router cannot be relied on to deliver.
 const ABOUT_ROUTER: &str = "matchers: ['alertname=~\"RouterDown|AlertmanagerNotSending\"']";
 /// The one that Alertmanager sends by itself.
@@ -186,13 +180,6 @@ impl<'a> Configuration<'a> {
         )
     }
 
-    /// Shortens the `group_wait` of an earlier release. Returns whether there was one.
-    pub(super) fn shorten_wait(&mut self, record: &Record) -> bool {
-        let before = self.file.new.clone();
-        record.renew(&mut self.file, &WAIT);
-        self.file.new != before
-    }
-
     /// Whether the receiver of RouterDown is as a run has written it, and out of date.
     pub(super) fn has_old_receiver(&self, direct: &Direct, record: &Record) -> Result<bool> {
         let new = direct.receiver().as_deref().map(yaml::tree).transpose()?;
@@ -210,22 +197,10 @@ impl<'a> Configuration<'a> {
     pub(super) fn report_router(&mut self, direct: &Direct, record: &Record) -> Result<Vec<File>> {
         let name = router_down::RECEIVER;
         let route = format!("{ROUTER_DOWN}\nreceiver: {name}\n{GROUPING}");
-        // The route of 0.4.0 sent the alert to the router too.
-        let old_route = format!(
-            "{ROUTER_DOWN}\nreceiver: {RECEIVER}\n{}\nroutes:\n  \
-             - {{receiver: {name}, continue: true}}\n  - {{receiver: {RECEIVER}}}",
-            GROUPING.replace(WAIT.new, WAIT.old)
-        );
         let why = "the router cannot report that it is down";
         let change = |action, list: &str, item: &str| Edit::new(action, list, item, why);
         let add = |receiver: &str| change(Action::Append, "receivers", receiver).known_by("name");
         let add_route = || change(Action::Prepend, "route.routes", &route).known_by("matchers");
-        let old_tree = yaml::tree(&old_route)?;
-        if record.has_added(&old_tree) && items(&self.tree["route"]["routes"]).contains(&old_tree) {
-            self.file
-                .edit(change(Action::Remove, "route.routes", &old_route))?;
-            self.file.edit(add_route())?;
-        }
         match (self.receiver(name).cloned(), direct.receiver()) {
             (None, Some(new)) if !self.reports_router() => {
                 self.file.edit(add(&new))?;

@@ -157,10 +157,7 @@ pub(crate) fn outdated(config_file: &Path, config: &Config) -> Result<Vec<String
     if alertmanager.unit.pid.is_none() {
         return Ok(sentences);
     }
-    let mut routing = Configuration::read(&alertmanager)?;
-    if routing.shorten_wait(&record) {
-        sentences.push("Alertmanager holds each new alert for 10 s, and 1 s is enough".to_owned());
-    }
+    let routing = Configuration::read(&alertmanager)?;
     let direct = Direct::of(config, None, &alertmanager)?;
     if routing.has_old_receiver(&direct, &record)? {
         sentences.push(

@@ -176,7 +176,6 @@ impl Run<'_> {
         files.extend(routing.send_to(&self.new.local_address(), token.reveal())?);
         let direct = Direct::of(self.new, Some(setup), self.alertmanager)?;
         files.extend(routing.report_router(&direct, record)?);
-        routing.shorten_wait(record);
         if self.is_first && other.is_none() && !routing.reports_router() {
             print(UNREPORTED);
         }

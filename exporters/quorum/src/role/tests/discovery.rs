@@ -33,18 +33,18 @@ fn discovery() -> Discovery {
 }
 
 #[test]
-fn an_earlier_release_is_found_beside_an_exporter_without_the_role() {
+fn an_exporter_without_the_key_is_found_beside_one_without_the_role() {
     let report = FakeCluster::three().report(1, |_| ());
-    let old = serve_bytes(move |request| {
+    let without_key = serve_bytes(move |request| {
         if request.contains("/members") {
-            (404, vec![])
+            (403, vec![])
         } else {
             (200, report.clone().into())
         }
     });
     let without_role = serve_bytes(|_| (404, vec![]));
     assert_eq!(
-        ask(&mut discovery(), &[port(&without_role), port(&old)]),
+        ask(&mut discovery(), &[port(&without_role), port(&without_key)]),
         [true]
     );
     assert_eq!(ask(&mut discovery(), &[port(&without_role)]), [false]);
@@ -142,7 +142,7 @@ fn a_worker_names_itself_to_the_control_plane() {
             .is_ok()
     );
     assert!(
-        lock(&requests).starts_with("GET /v1/quorum?version=2&worker=pi-1 "),
+        lock(&requests).starts_with("GET /v1/quorum?worker=pi-1 "),
         "{}",
         lock(&requests)
     );

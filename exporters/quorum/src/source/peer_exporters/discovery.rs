@@ -1,9 +1,9 @@
 //! Finds the exporters on a list of hosts, and how each wants to be asked.
 //!
 //! An exporter is asked with the [`ClusterSecret`], by HTTP or HTTPS, whichever it speaks. That
-//! needs no password, and no trust in its certificate. One of an earlier release, or without the
-//! key, is asked by plain HTTP. An exporter that has proved to have the key must do so from then
-//! on.
+//! needs no password, and no trust in its certificate. One without the key, as beside etcd or
+//! while the members' keys differ, is asked by plain HTTP. An exporter that has proved to have the
+//! key must do so from then on.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -177,9 +177,8 @@ impl Attempt {
         }
         let url = self.url();
         if self.port.has_key || self.port.uses_tls {
-            return Err(failed(FailureKind::Denied, &url).because(
-                "it has another cluster.key, or cannot read it, or is of an earlier release",
-            ));
+            return Err(failed(FailureKind::Denied, &url)
+                .because("it has another cluster.key, or cannot read it"));
         }
         let response = get(&self.client, &url, &format!("{PATH}?{query}"), None).await?;
         read_report(response.status, &response.body, &url)

@@ -39,8 +39,6 @@ pub(crate) const WORKER: &str = "worker";
 pub(crate) const FRESH: &str = "anew";
 /// The version of the report's format.
 pub(crate) const VERSION: u32 = 2;
-/// The query parameter with the newest version that the client reads. Without it, 0.6.0 guesses.
-const ACCEPTS: &str = "version";
 /// Enough for a hundred peers with long names.
 const BODY_LIMIT: usize = 64 * 1024;
 /// At most this many exporters are asked.
@@ -148,17 +146,13 @@ impl PeerExporters {
     /// Tells them that this host is a worker. Blocks for at most the timeout.
     pub(crate) fn name_worker(&mut self, hosts: &[String], name: &str) {
         self.discovery.set_secret(None);
-        self.ask_everywhere(
-            hosts,
-            &format!("{ACCEPTS}={VERSION}&{WORKER}={name}"),
-            self.timeout,
-        );
+        self.ask_everywhere(hosts, &format!("{WORKER}={name}"), self.timeout);
     }
 
     fn request(&self, fresh: bool) -> (String, Duration) {
         match fresh {
-            true => (format!("{FRESH}=1&{ACCEPTS}={VERSION}"), 4 * self.timeout),
-            false => (format!("{ACCEPTS}={VERSION}"), self.timeout),
+            true => (format!("{FRESH}=1"), 4 * self.timeout),
+            false => (String::new(), self.timeout),
         }
     }
 
