@@ -27,4 +27,4 @@ pub mod trace;
 pub use gjallarhorn_xtask::{tree, webhook};
 
 /// The commit of the last release, from which the tests of an upgrade start.
-pub const LAST_RELEASE: &str = "076cba85";
+pub const LAST_RELEASE: &str = "f6d6dd3c";

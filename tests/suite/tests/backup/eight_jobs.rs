@@ -220,7 +220,7 @@ fn each_is_watched_after_setup_and_its_failure_names_host_and_job() -> Result<()
     // Each further question gets its default, so nothing of the house is probed.
     let said = says(
         &host,
-        "printf 'all\\n\\n\\n\\n\\n' | gjallarhorn-exporter setup",
+        "printf '\\n\\n\\n\\n\\n' | gjallarhorn-exporter setup",
     )?;
     ensure!(!said.contains("This host is ready"), "{said}");
     let checked = says(&host, "! gjallarhorn-exporter check")?;

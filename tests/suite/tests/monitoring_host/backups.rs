@@ -53,7 +53,7 @@ fn backups_are_watched_after_two_runs_of_setup_and_a_changed_file_is_applied() -
         "printf 'backup:\\n  targets:\\n    {copy}\\n' >>{FILE}"
     ))?;
 
-    let answers = "printf 'all\\n\\n\\n\\n\\n' | gjallarhorn-exporter setup";
+    let answers = "printf '\\n\\n\\n\\n\\n' | gjallarhorn-exporter setup";
     let said = home.says(answers, 0, &["/srv/copy/postgres", NOT_READY])?;
     home.says("gjallarhorn-exporter check", 1, &["/srv/restic"])?;
     for advice in said.split("open it with `").skip(1) {

@@ -190,10 +190,18 @@ fn the_history_is_right_after_a_dead_voter_two_outages_and_a_return() -> Result<
 }
 
 #[test]
-fn so_is_that_of_the_last_release_before_and_after_its_migration() -> Result<()> {
-    let mut incident = Incident::new(WITHOUT_EPISODES, None)?;
+fn so_is_that_of_each_release_before_and_after_its_migration() -> Result<()> {
+    // The recordings have a history since 0.6.0.
+    for release in RELEASES.into_iter().skip(6) {
+        ensure_opens_whole(release).context(release)?;
+    }
+    Ok(())
+}
+
+fn ensure_opens_whole(release: &str) -> Result<()> {
+    let mut incident = Incident::new(release, None)?;
     let state = incident.router.state().to_owned();
-    unpack(&recording(WITHOUT_EPISODES, RECORDED), &state)?;
+    unpack(&recording(release, RECORDED), &state)?;
     let stored = fs::read(state.join("journal.db"))?;
 
     ensure_whole(&state)?;

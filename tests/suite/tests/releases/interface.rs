@@ -14,7 +14,7 @@ use super::*;
 const PATHS: &str = "/ /-/healthy /-/ready /-/reload /metrics /explain /explain/zfs /v1/quorum /v1/safe-to-stop /ping/0123456789abcdef0123456789abcdef/photos \
     /v1/alertmanager /v1/alertmanager/name /v1/ledger /v1/maintenance /act/ack/1/1/1/00 /act/silence/1/1/1/00 /history /maintenance /preview \
     /runbooks /runbooks/ZfsPoolDegraded /wall /alert/1/1 /close /close/1/1 /login /v1/close /v1/login /v1/partner /v1/senders \
-    /v1/quorum/members /v1/status /v1/configuration";
+    /v1/quorum/members /v1/status /v1/configuration /v1/explain /manual/docs/etcd.md /unsilence/00 /act/open/1/1/1/00";
 
 /// Each of these paths with each method.
 pub(super) fn requests() -> impl Iterator<Item = (&'static str, &'static str)> {

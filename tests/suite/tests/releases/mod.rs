@@ -35,13 +35,14 @@ use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::{LAST_RELEASE, tree};
 
 /// The commits of all releases, the oldest first.
-const RELEASES: [&str; 7] = [
+const RELEASES: [&str; 8] = [
     FIRST,
     "79700ba5",
     "f97d868a",
     "e8e38c68",
     "e6493dbe",
     "1e0acaff",
+    WITHOUT_EPISODES,
     LAST_RELEASE,
 ];
 const FIRST: &str = "d73b1ff";
