@@ -19,6 +19,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::chain::{Alertmanager, Prometheus, THINGS, Truth, WATCHDOG, name, words};
+use super::histories::{clock, sample, sent_line};
 use super::journal::Journal;
 use crate::fallback::mail_after_discord;
 use crate::support::{START, cases, discord, mail, policy};
@@ -123,6 +124,8 @@ struct House {
     missed: BTreeSet<String>,
     /// What happened, for the report of a failure.
     story: Vec<String>,
+    /// The steps and the accepted messages alone, for the golden file.
+    sent: Vec<String>,
 }
 
 impl House {
@@ -147,6 +150,7 @@ impl House {
             waiting: BTreeMap::new(),
             missed: BTreeSet::new(),
             story: Vec::new(),
+            sent: Vec::new(),
         };
         house.apply(&house.journal.engine.event_for_policy());
         house.apply(
@@ -198,6 +202,9 @@ impl House {
 
     fn step(&mut self, step: Step) {
         self.note(&format!("{step:?}"));
+        if !matches!(step, Step::Wait(_)) {
+            self.sent.push(format!("{} {step:?}", clock(self.now)));
+        }
         let now = self.now;
         let after = |minutes: u64| now.after(Duration::from_secs(minutes * 60));
         match step {
@@ -406,6 +413,7 @@ impl House {
     }
 
     fn take(&mut self, notification: &Notification, draft: &Draft) -> Outcome {
+        self.sent.push(sent_line(notification, draft));
         let push = draft.push();
         if notification.edits.is_none() {
             let text = format!("{}\n{}", push.title, push.text);
@@ -536,7 +544,7 @@ impl House {
     }
 }
 
-fn run(has_fallback: bool, compares: bool, steps: &[Step]) {
+fn play(has_fallback: bool, compares: bool, steps: &[Step]) -> House {
     let matchers = |thing| vec![Matcher::parse(&format!("alertname={}", name(thing))).unwrap()];
     let rule = InhibitRule {
         source_matchers: matchers(0),
@@ -565,8 +573,22 @@ fn run(has_fallback: bool, compares: bool, steps: &[Step]) {
     if !house.answers.contains(&Answer::Takes) {
         house.answers[steps.len() % 2] = Answer::Takes;
     }
+    house
+}
+
+fn run(has_fallback: bool, compares: bool, steps: &[Step]) {
+    let mut house = play(has_fallback, compares, steps);
     house.wait(8 * 60);
     house.journal.check_replay();
+}
+
+/// What the targets are sent in the history of a seed.
+pub(super) fn story_of(seed: u8) -> String {
+    let steps = prop::collection::vec(steps(), 10..30);
+    let (has_fallback, compares, steps) = sample(&(any::<bool>(), any::<bool>(), steps), seed);
+    let mut house = play(has_fallback, compares, &steps);
+    house.wait(30);
+    house.sent.join("\n")
 }
 
 proptest! {

@@ -54,6 +54,14 @@ impl Journal {
         self.checkpoint = Some((self.events.len(), self.engine.checkpoint()));
     }
 
+    /// Puts another policy in force, as a reload does.
+    pub(super) fn reload(&mut self, at: Timestamp, policy: Policy) {
+        self.policy = policy.clone();
+        self.engine.set_policy(policy);
+        self.apply(at, &self.engine.event_for_policy());
+        self.checkpoint();
+    }
+
     /// The process ends and another one begins: it must know exactly what the first one knew.
     pub(super) fn restart(&mut self) {
         let before = self.engine.checkpoint();

@@ -15,11 +15,14 @@
 //! - checkpoint and journal make the same engine, byte for byte; every table keeps its bound.
 //!
 //! `faults` judges the messages by what is really wrong, behind a Prometheus and an Alertmanager
-//! that fail. `subjects` has faults that differ only in their text.
+//! that fail. `subjects` has faults that differ only in their text. `owner` has days with silences,
+//! mutes and reloads, and `histories` keeps what is sent in golden files.
 
 mod chain;
 mod faults;
+mod histories;
 mod journal;
+mod owner;
 mod peer;
 mod reasons;
 mod sender;
