@@ -9,7 +9,6 @@ use crate::commands::Commands;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::fault::{Fault, Part};
-use crate::hold;
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
 use crate::notification::Notification;
 use crate::partner::{self, PartnerReport, PartnerView};
@@ -20,7 +19,7 @@ use crate::render::muted::Muted;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
 use crate::scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
 use crate::state::group::Refused;
-use crate::state::{Group, RestoreError, State, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels};
 
@@ -30,20 +29,6 @@ pub struct Engine {
     pub(crate) policy: Policy,
     commands: Commands,
     pub(crate) state: State,
-}
-
-/// The state of an engine at one time.
-#[derive(Debug)]
-pub struct Snapshot(State);
-
-impl Snapshot {
-    /// Writes the bytes that [`Engine::checkpoint`] would have returned at that time.
-    ///
-    /// # Errors
-    /// Those of the writer.
-    pub fn write(&self, to: impl std::io::Write) -> std::io::Result<()> {
-        self.0.write(to)
-    }
 }
 
 /// The state of a target, for metrics and pages.
@@ -386,7 +371,8 @@ impl Engine {
 
         let mut reported = Vec::new();
         for group in groups {
-            let held = hold::of_alerts(&self.state, &self.policy, group, self.state.last_event_at);
+            let held =
+                plan::held::of_alerts(&self.state, &self.policy, group, self.state.last_event_at);
             let untold = held.iter().filter(|held| held.is_untold);
             let untold: BTreeSet<&AlertKey> = untold.map(|held| &held.alert.key).collect();
             reported.extend(group.firing().map(|alert| ReportedAlert {
@@ -549,34 +535,5 @@ impl Engine {
     /// [`Event::Interrupted`] for each of them.
     pub fn in_flight(&self) -> Vec<AttemptId> {
         self.state.in_flight()
-    }
-
-    /// The whole state as bytes, for [`Engine::restore`]. The policy is not part of it.
-    pub fn checkpoint(&self) -> Vec<u8> {
-        let mut bytes = Vec::new();
-        let _ = self.state.write(&mut bytes);
-        bytes
-    }
-
-    /// The state as it is now, to make its checkpoint on another thread. The time that this takes
-    /// does not depend on the alerts in the groups.
-    pub fn snapshot(&self) -> Snapshot {
-        Snapshot(self.state.snapshot())
-    }
-
-    /// Restores an engine from a checkpoint. Then replay the events after it, and apply
-    /// [`Event::Interrupted`] for each attempt that is [`Engine::in_flight`].
-    ///
-    /// # Errors
-    /// If the bytes are not a checkpoint of this or an earlier release.
-    pub fn restore(policy: Policy, checkpoint: &[u8]) -> Result<Self, RestoreError> {
-        let mut state = State::from_bytes(checkpoint, &policy)?;
-        state.date_old_returns();
-        state.rebuild_index(&policy);
-        state.rebuild_inhibitions(&policy);
-        Ok(Self {
-            state,
-            ..Self::new(policy)
-        })
     }
 }

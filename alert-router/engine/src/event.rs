@@ -14,6 +14,8 @@ use crate::scrape::ScrapeAnswers;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Webhook};
 
+pub use crate::suppression::Suppression;
+
 /// One event. It is written to the journal and then applied. The names of its variants and fields
 /// are part of the journal's format.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -234,25 +236,6 @@ impl Event {
             Self::TargetGone { .. } => "target-gone",
             Self::FaultSeen { .. } => "fault-seen",
             Self::Clock => "clock",
-        }
-    }
-}
-
-/// Why Alertmanager sends nothing about an alert.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Suppression {
-    /// A person has silenced it until then.
-    Silenced(Timestamp),
-    /// Another alert inhibits it there, or a time interval mutes it.
-    Inhibited,
-}
-
-impl Suppression {
-    /// Whether it still holds at a time, as far as is known.
-    pub(crate) fn lasts(self, at: Timestamp) -> bool {
-        match self {
-            Suppression::Silenced(until) => until > at,
-            Suppression::Inhibited => true,
         }
     }
 }

@@ -87,15 +87,17 @@
 //!
 //! # Where to read on
 //!
-//! `webhook` parses the body, `labels` finds what an alert is about, and `policy` routes it.
-//! `state` is the data and `apply` changes it. `hold` says what keeps an alert back, and `plan`
-//! what a target is sent next. `describe` describes alerts in plain text, `render` makes the
-//! messages for Discord and mail.
-//! `partner` compares the state with that of a second router. `old_journals` reads what earlier
-//! releases have stored. A new event is a variant in `event`; the compiler asks for its handler.
+//! The modules are layers, and each imports only those before it. `labels` finds what an alert is
+//! about, `webhook` parses the body, and `policy` routes it. `state` is the data. `describe` puts
+//! alerts into plain text, `hold` says what keeps an alert back, and `plan` what a target is sent
+//! next. `apply` changes the state, and `render` makes the messages. `partner` compares the state
+//! with that of a second router. `old_journals` reads what earlier releases have stored, and
+//! `checkpoint` the whole state. A new event is a variant in `event`; the compiler asks for its
+//! handler.
 
 mod apply;
 mod chain;
+mod checkpoint;
 mod commands;
 mod decision;
 mod describe;
@@ -117,17 +119,21 @@ mod policy;
 mod preview;
 mod reaction;
 mod render;
+mod runbook;
 mod scrape;
 mod state;
+mod subject;
+mod suppression;
 mod text;
 mod time;
 mod traits;
 pub mod webhook;
 
 pub use chain::{ChainBreak, is_our_watchdog};
+pub use checkpoint::{CHECKPOINT_VERSION, RestoreError, Snapshot};
 pub use commands::Commands;
 pub use decision::{Decision, DecisionKind};
-pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
+pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, TargetStatus};
 pub use episode::{EpisodeFacts, EpisodeNews, Standing};
 pub use event::{Outcome, Suppression};
 pub use fault::{Fault, Part};
@@ -154,7 +160,6 @@ pub use render::{
     GraphSubject, GroupDetails, Importance, Link, MailMessage, PushMessage, Span,
 };
 pub use scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
-pub use state::{CHECKPOINT_VERSION, RestoreError};
 pub use time::{Timestamp, Zone};
 pub use traits::AlertKind;
 pub use webhook::{Alert, Labels, Limits, ParseError, Status, Webhook, parse};

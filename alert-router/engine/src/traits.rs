@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
+use crate::labels::matcher::Matcher;
 use crate::labels::packed::PackedLabels;
-use crate::policy::Matcher;
 
 /// By the names of the alerts. A test reads the file, so it is never refused here.
 static ALL: LazyLock<BTreeMap<&str, Traits>> =

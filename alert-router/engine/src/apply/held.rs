@@ -1,22 +1,14 @@
 //! Records in the ledger each change of what holds an alert.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use super::Context;
 use crate::decision::DecisionKind;
-use crate::hold::{self, Hold, Reason, Why};
-use crate::names::{AlertKey, GroupId};
+use crate::hold::{Hold, Reason, Why};
+use crate::names::AlertKey;
+use crate::plan;
 use crate::state::State;
-
-/// What the ledger says about the holds. It is not saved, so after a start each is recorded again.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Recorded {
-    /// The groups that have changed since.
-    pub(super) changed: BTreeSet<GroupId>,
-    /// A hash of each held alert with its hold, sorted.
-    holds: BTreeMap<GroupId, Vec<u64>>,
-}
 
 impl State {
     pub(super) fn record_holds(&mut self, context: &mut Context<'_>) {
@@ -28,7 +20,7 @@ impl State {
 
             let mut now = Vec::new();
             let mut new: BTreeMap<Hold, Vec<AlertKey>> = BTreeMap::new();
-            for held in hold::of_alerts(self, context.policy, group, context.at) {
+            for held in plan::held::of_alerts(self, context.policy, group, context.at) {
                 // Attempts and inhibitions have decisions of their own.
                 let is_inhibited = matches!(held.hold.reason, Reason::ExplainedBy(_));
                 if is_inhibited || held.hold.why() == Why::Delivery {

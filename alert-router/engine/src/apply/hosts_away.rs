@@ -6,7 +6,6 @@ use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use super::Context;
-use crate::hold;
 use crate::names::GroupId;
 use crate::state::waiting::Cause;
 use crate::state::{Group, State, nodes};
@@ -54,7 +53,7 @@ impl State {
             .flat_map(Group::firing)
             .filter(|alert| matches!(alert.cause, Cause::Wait(..)) && nodes::is_host_down(alert))
         {
-            if let Some(until) = hold::rules::ends_unannounced_until(alert) {
+            if let Some(until) = alert.inhibited_until() {
                 away.extend(
                     nodes::short_names(alert)
                         .into_iter()

@@ -11,6 +11,7 @@ use crate::describe;
 use crate::hold;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{Policy, Severity};
+use crate::state::wait_lengths::CAUSE_ARRIVES;
 use crate::state::waiting::{Cause, Wait};
 use crate::state::{Group, Inhibitions, MAX_TRIED, State, TrackedAlert};
 use crate::time::Timestamp;
@@ -421,7 +422,7 @@ impl TrackedAlert {
         at: Timestamp,
     ) -> Cause {
         let end = |(wait, since): &(Wait, Timestamp)| since.after(wait.length(self));
-        let soon = at.after(hold::rules::CAUSE_ARRIVES);
+        let soon = at.after(CAUSE_ARRIVES);
         let all = others.into_iter().filter(|other| end(other) > soon);
         let (wait, since) = all.chain([least]).max_by_key(end).unwrap_or(least);
         Cause::Wait(wait, since)

@@ -6,7 +6,8 @@ use gjallarhorn_text::host::is_same;
 
 use super::Context;
 use crate::decision::DecisionKind;
-use crate::hold::{self, Why};
+use crate::hold::Why;
+use crate::plan;
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert, nodes};
 use crate::text::day_and_time;
@@ -76,7 +77,7 @@ impl State {
             let maintenance = self.maintenance_of(group, context.policy, at);
             let of_alerts = group.firing().map(|alert| &alert.maintenance_until);
             if maintenance.is_shorter_than_that_of(group) {
-                let holds = hold::of_alerts(self, context.policy, group, at);
+                let holds = plan::held::of_alerts(self, context.policy, group, at);
                 if holds.iter().any(|held| held.hold.why() == Why::Maintenance) {
                     let how = if until > at {
                         "shortened"

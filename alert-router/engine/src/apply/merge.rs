@@ -11,9 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::names::AlertKey;
 use crate::state::certainty::Ending;
 use crate::state::history::HistoryByAlert;
-use crate::state::subject::Subject;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, TrackedAlert};
+use crate::subject::Subject;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Status, Webhook};
 

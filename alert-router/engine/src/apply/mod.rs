@@ -16,6 +16,7 @@
 mod acknowledge;
 mod changes;
 mod clock;
+mod episode;
 mod group_update;
 mod held;
 mod hosts_away;
@@ -35,7 +36,6 @@ mod table;
 mod waits;
 mod webhook;
 
-pub(crate) use held::Recorded;
 pub(crate) use webhook::WATCHDOG;
 
 use crate::commands::Commands;

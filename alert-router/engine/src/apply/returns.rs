@@ -12,9 +12,9 @@ use crate::policy::Severity;
 use crate::state::Group;
 use crate::state::history::{DAY, HistoryByAlert};
 use crate::state::mute::Return;
-use crate::state::subject::Subject;
 use crate::state::tracked_alert::alert_key;
 use crate::state::waiting::Returned;
+use crate::subject::Subject;
 use crate::webhook::Alert;
 
 /// A warning is announced at once so many times within a day.

@@ -27,7 +27,7 @@ pub(crate) use tidy::MAX_TEXT;
 use crate::labels::affected_object::host;
 use crate::names::{AlertKey, hash_number};
 use crate::policy::Severity;
-use crate::state::subject::is_ours;
+use crate::runbook::is_ours;
 use crate::state::watchdog::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
 use crate::text::shared;

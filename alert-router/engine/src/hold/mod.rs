@@ -1,10 +1,8 @@
-//! What holds an alert back, why, and until when. No other module has such a rule or duration.
+//! What holds an alert back, why, and until when.
 //!
 //! The state has only facts, such as when a cause has ended. `rules` computes a [`Hold`] from them,
-//! and `plan` sends a message when that is over. `asked` answers for each alert that fires, from
-//! the same plan, and `words` makes the sentence.
+//! and `plan` sends a message when that is over. `words` makes the sentence.
 
-mod asked;
 pub(crate) mod rules;
 mod words;
 
@@ -14,12 +12,11 @@ use crate::names::{AlertRef, TargetName};
 use crate::state::waiting::{Returned, Wait};
 use crate::time::Timestamp;
 
-pub(crate) use asked::{of_alerts, of_group};
 pub(crate) use words::explained_by;
 pub use words::in_past_tense;
 
 /// The end of a hold that only an event ends.
-const NO_END: Timestamp = Timestamp(i64::MAX);
+pub(crate) const NO_END: Timestamp = Timestamp(i64::MAX);
 
 /// Why an alert has not rung, or has no reminders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -90,7 +87,7 @@ pub(crate) enum Reason {
 }
 
 impl Hold {
-    const fn new(reason: Reason, until: Timestamp) -> Self {
+    pub(crate) const fn new(reason: Reason, until: Timestamp) -> Self {
         Self { until, reason }
     }
 

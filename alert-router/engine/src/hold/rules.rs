@@ -3,34 +3,14 @@
 use std::time::Duration;
 
 use super::{Hold, NO_END, Reason};
-use crate::event::Suppression;
 use crate::policy::{Policy, Severity};
 use crate::state::certainty::{END_ARRIVES, UNKNOWN_AFTER};
 use crate::state::history::STABLE_FOR;
-use crate::state::waiting::{Cause, Returned, Wait};
-use crate::state::{DeliveryState, Group, TargetState, TrackedAlert, nodes};
+use crate::state::waiting::{Cause, Returned};
+use crate::state::{DeliveryState, Group, TargetState, TrackedAlert};
+use crate::suppression::Suppression;
 use crate::time::Timestamp;
-use crate::traits::AlertKind;
 
-/// How long an alert that others can explain waits for them.
-pub(crate) const CAUSE_ARRIVES: Duration = Duration::from_secs(10);
-/// The same for a critical alert.
-const CAUSE_OF_CRITICAL_ARRIVES: Duration = Duration::from_secs(3);
-/// The waits after a cause are made for a rule that is evaluated this often.
-const SHORT_INTERVAL: Duration = Duration::from_secs(15);
-/// Our rules need an evaluation this often. A longer gap was a pause of their Prometheus.
-const LONGEST_INTERVAL: Duration = Duration::from_secs(120);
-/// How long an alert may outlast the fault of a node or a cluster. Pods take minutes, and rules
-/// look back.
-const AFTER_CLUSTER: Duration = Duration::from_secs(10 * 60);
-/// How long after the start of a router an alert about its absence may go on. The rules about
-/// Alertmanager look back for up to 15 minutes.
-const AFTER_START: Duration = Duration::from_secs(20 * 60);
-/// The same for an alert about its node, which has to join its cluster again.
-const NODE_AFTER_START: Duration = Duration::from_secs(5 * 60);
-/// How long after a cluster's last Watchdog alert the alert about its hosts arrives: up to two
-/// minutes until the power fails, the ten that the alert waits, and 105 s on its way.
-const HOSTS_ARE_DOWN: Duration = Duration::from_secs(12 * 60 + 105);
 /// How long a possible late copy is held back. The second Alertmanager sends the end at its next
 /// `group_interval`.
 pub(crate) const LATE_COPY_ENDS: Duration = Duration::from_secs(300);
@@ -41,40 +21,6 @@ const STAYS: Duration = Duration::from_secs(4 * 3600);
 const AFTER_MESSAGE: Duration = Duration::from_secs(120);
 /// How long "I'm on it" holds reminders back.
 pub(crate) const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
-
-impl Wait {
-    /// How long an alert waits after that has happened.
-    pub(crate) fn length(self, alert: &TrackedAlert) -> Duration {
-        match self {
-            Self::Arrived if alert.severity == Severity::Critical => CAUSE_OF_CRITICAL_ARRIVES,
-            Self::Arrived => CAUSE_ARRIVES,
-            Self::BeforeNode => nodes::head_start(alert),
-            Self::CauseEnded => END_ARRIVES + lag(alert),
-            Self::ClusterRecovered if AlertKind::SlowToEnd.fits(&alert.labels) => {
-                AFTER_CLUSTER * 2 + lag(alert)
-            }
-            Self::ClusterRecovered => AFTER_CLUSTER + lag(alert),
-            Self::RouterBack => AFTER_START,
-            Self::NodeBack => NODE_AFTER_START,
-            Self::ClusterSilent => HOSTS_ARE_DOWN,
-        }
-    }
-}
-
-/// How much later an alert can end than one whose rule is evaluated often.
-fn lag(alert: &TrackedAlert) -> Duration {
-    let seconds = alert.certainty().interval.unwrap_or_default();
-    let interval = Duration::from_secs(seconds.into()).min(LONGEST_INTERVAL);
-    interval.saturating_sub(SHORT_INTERVAL)
-}
-
-/// The end of a wait of minutes. An alert that ends before, as after a reboot, needs no message.
-pub(crate) fn ends_unannounced_until(alert: &TrackedAlert) -> Option<Timestamp> {
-    match alert.cause {
-        Cause::Wait(wait, since) if wait != Wait::Arrived => Some(since.after(wait.length(alert))),
-        _ => None,
-    }
-}
 
 /// What holds an alert that nothing explains: it waits for a cause, or may be over.
 fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
@@ -176,7 +122,7 @@ pub(crate) fn of_sound(
     maintenance.max(quiet_until.map(|until| Hold::new(Reason::QuietHours, until)))
 }
 
-pub(super) fn of_maintenance(until: Option<Timestamp>, at: Timestamp) -> Option<Hold> {
+pub(crate) fn of_maintenance(until: Option<Timestamp>, at: Timestamp) -> Option<Hold> {
     let until = until.filter(|until| *until > at)?;
     Some(Hold::new(Reason::Maintenance, until))
 }
@@ -201,12 +147,12 @@ pub(crate) fn of_acknowledgement(group: &Group) -> Option<Hold> {
     Some(Hold::new(Reason::Acknowledged, until))
 }
 
-pub(super) fn of_mute(alert: &TrackedAlert, group: &Group) -> Option<Hold> {
+pub(crate) fn of_mute(alert: &TrackedAlert, group: &Group) -> Option<Hold> {
     Some(Hold::new(Reason::Muted, group.mute_of(alert)?))
 }
 
 /// Alertmanager repeats no alert that it suppresses, and without that there is no reminder.
-pub(super) fn of_alertmanager(group: &Group, at: Timestamp) -> Option<Hold> {
+pub(crate) fn of_alertmanager(group: &Group, at: Timestamp) -> Option<Hold> {
     Some(match group.suppression.filter(|one| one.lasts(at))? {
         Suppression::Silenced(until) => Hold::new(Reason::Silenced, until),
         Suppression::Inhibited => Hold::new(Reason::InhibitedInAlertmanager, NO_END),

@@ -9,8 +9,8 @@ use super::affected_object::{AffectedObject, POD, is_address, node};
 use super::packed::{PackedLabels, to_labels};
 use super::pod_name::{GENERATED, deployment_of, is_scheduled_time, owner_of_pod, without_suffix};
 use super::reporter::{Reporter, is_of_reporter};
+use crate::labels::Labels;
 use crate::names::hash_number;
-use crate::webhook::Labels;
 
 /// Labels of a pod that some scrape configurations copy. They change with each version of its
 /// workload.

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::webhook::Labels;
+use crate::labels::Labels;
 
 /// What a label takes besides its text.
 const PAIR_BYTES: usize = size_of::<(u32, u32)>();

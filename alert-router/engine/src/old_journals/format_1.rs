@@ -9,8 +9,8 @@ use serde_json::{Error, Value, from_value, json};
 use crate::names::{GroupId, TargetName, hash};
 use crate::notification::Notification;
 use crate::policy::Capabilities;
-use crate::state::subject::Subject;
 use crate::state::{Group, OWN_SENDER, SenderState, State, TargetState};
+use crate::subject::Subject;
 use crate::time::Timestamp;
 
 /// The sender of the router's own alerts in this format.

@@ -13,8 +13,8 @@ use crate::plan;
 use crate::policy::{PartnerRole, Policy, Severity};
 use crate::reaction::{Firings, WatchedMessage};
 use crate::state::history::alert_hash;
-use crate::state::subject::Subject;
 use crate::state::{Group, State, TargetState, TrackedAlert};
+use crate::subject::Subject;
 use crate::time::Timestamp;
 
 /// A target that has accepted a message within this time is in use.

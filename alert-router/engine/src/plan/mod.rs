@@ -2,9 +2,10 @@
 //!
 //! `pending` finds what a target must still be sent about one group, `news` which of its alerts are
 //! new, `fallback` lets some targets wait for others, and `retry` says when a failed notification
-//! is sent again.
+//! is sent again. `held` says from the same plan what holds each alert.
 
 mod fallback;
+pub(crate) mod held;
 mod news;
 mod pending;
 pub(crate) mod retry;
@@ -19,7 +20,6 @@ use pending::{Pending, Priority};
 
 pub(crate) use fallback::pending_or_fallback;
 pub(crate) use news::news;
-pub(crate) use pending::next_news;
 
 /// What the worker of a target should do.
 #[derive(Clone, Debug, PartialEq)]

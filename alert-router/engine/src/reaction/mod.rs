@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::names::{GroupId, TargetName};
-use crate::state::subject::Subject;
+use crate::subject::Subject;
 use crate::time::Timestamp;
 use crate::webhook::Labels;
 

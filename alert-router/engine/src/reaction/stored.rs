@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::state::subject::Subject;
+use crate::subject::Subject;
 use crate::time::Timestamp;
 
 #[derive(Serialize, Deserialize)]

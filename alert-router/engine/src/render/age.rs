@@ -5,8 +5,7 @@ use std::time::Duration;
 
 use gjallarhorn_text::words::without_amounts;
 
-use super::content::Content;
-use super::line::{self, CLOCK_SET};
+use super::delay::{CLOCK_SET, delay};
 use crate::describe;
 use crate::names::AlertKey;
 use crate::notification::{Kind, Notification};
@@ -20,10 +19,10 @@ const OLD: Duration = Duration::from_secs(5 * 60);
 /// The same for a text such as "exporter is not responding", whose end a webhook would bring.
 const OLD_WITHOUT_AMOUNT: Duration = Duration::from_secs(30 * 60);
 
-/// Adds the age to a digest that announces alerts with old texts.
-pub(super) fn add_to_digest(content: &mut Content, state: &State, notification: &Notification) {
+/// The sentence about their age for a digest that announces alerts with old texts.
+pub(super) fn of_digest(state: &State, notification: &Notification) -> Option<String> {
     if !notification.announces() || !matches!(notification.kind, Kind::Digest(_)) {
-        return;
+        return None;
     }
     let ages = notification.groups.iter().filter_map(|notified| {
         age_if_old(
@@ -32,10 +31,10 @@ pub(super) fn add_to_digest(content: &mut Content, state: &State, notification: 
             notification.at,
         )
     });
-    if let Some(age) = ages.max() {
-        let sentence = format!("These texts are up to {} old", duration(age));
-        content.omissions.push(sentence);
-    }
+    Some(format!(
+        "These texts are up to {} old",
+        duration(ages.max()?)
+    ))
 }
 
 /// The end of the line that announces the alerts of one group; empty unless their texts are old.
@@ -54,7 +53,7 @@ pub(super) fn ending(group: &Group, policy: &Policy, notification: &Notification
 
     // "14 min late" says it already.
     let late_by = notification.at.since(notification.since);
-    if !line::delay(policy, notification).is_empty() && age < late_by + OLD {
+    if !delay(policy, notification).is_empty() && age < late_by + OLD {
         return String::new();
     }
     as_of(age)

@@ -7,9 +7,10 @@ use super::message::Link;
 use super::{action, line, links, unknown};
 use crate::describe;
 use crate::event::Suppression;
-use crate::hold::{self, Held};
+use crate::hold::Held;
 use crate::names::hash;
 use crate::notification::{Kind, Notification};
+use crate::plan;
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
 use crate::text::clean;
@@ -129,7 +130,7 @@ pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Optio
 /// Describes a group.
 pub(crate) fn details(state: &State, group: &Group, policy: &Policy) -> GroupDetails {
     let now = state.last_event_at;
-    let holds = hold::of_alerts(state, policy, group, now);
+    let holds = plan::held::of_alerts(state, policy, group, now);
     let hold_of = |alert: &TrackedAlert| {
         let held = holds.iter().find(|held| held.alert.key == alert.key)?;
         Some(held.hold.in_words(state, policy, now))

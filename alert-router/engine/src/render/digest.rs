@@ -135,7 +135,7 @@ pub(super) fn content(
             already_firing_line(&phrase, alerts, &parts),
         ),
         None => {
-            let delay = line::delay(policy, notification);
+            let delay = super::delay::delay(policy, notification);
             let count = match kind {
                 Digest::Held => held(alerts, &parts, notification.at, policy),
                 _ => count(kind, alerts, &groups, critical_alerts(&parts)),

@@ -55,7 +55,7 @@ pub(super) fn only_new(
     let firing: Vec<_> = first.into_iter().filter(|alert| alert.firing).collect();
     let is_all = firing.len() == new.len();
     let text = describe::alerts_text(firing);
-    let delay = line::delay(policy, notification);
+    let delay = super::delay::delay(policy, notification);
     // A line that names all alerts needs no count before it.
     let text = if is_all {
         delay + &text

@@ -4,8 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use gjallarhorn_text::is_digits;
-
+use super::delay::{delay, delay_reason};
 use super::{age, unknown};
 use crate::describe;
 use crate::names::AlertKey;
@@ -14,16 +13,11 @@ use crate::policy::{Policy, Severity};
 use crate::state::certainty::Ending;
 use crate::state::history::Repeats;
 use crate::state::{Group, TrackedAlert};
-use crate::text::{clean, cut, day_and_time, duration, ordinal, shared, units};
+use crate::text::{cut, day_and_time, duration, ordinal, shared, units};
 use crate::time::Timestamp;
 
 /// The longest line with its mark, in UTF-16 units. A push notification shows about this much.
 pub(super) const MAX_LINE: usize = 110;
-/// The longest reason of a delay in the line.
-const MAX_REASON: usize = 32;
-/// A clock before 2020 was never set (a Raspberry Pi has no battery for it), so delays cannot be
-/// computed from it.
-pub(super) const CLOCK_SET: Timestamp = Timestamp::from_secs(1_577_836_800);
 
 /// The mark of a severity.
 pub(super) const fn mark(severity: Severity) -> &'static str {
@@ -228,30 +222,6 @@ fn reminder_with_news(
 /// A mark and a text, cut to the length of a line.
 pub(super) fn with_mark(mark: &str, text: &str) -> String {
     format!("{mark} {}", cut(text, MAX_LINE - units(mark) - 1))
-}
-
-/// `14 min late (Discord 503): `, or nothing if the notification is in time.
-pub(super) fn delay(policy: &Policy, notification: &Notification) -> String {
-    let delay = notification.at.since(notification.since);
-    if delay < policy.late_after || notification.since < CLOCK_SET {
-        return String::new();
-    }
-    format!("{} late{}: ", duration(delay), delay_reason(notification))
-}
-
-/// ` (Discord 503)`, or nothing if no attempt failed.
-fn delay_reason(notification: &Notification) -> String {
-    let reason = notification
-        .held_up
-        .as_ref()
-        .map(|reason| cut(&without_status_codes(&clean(reason)), MAX_REASON));
-    reason.map_or_else(String::new, |reason| format!(" ({reason})"))
-}
-
-/// A mail server's `5.2.2` would take the room of its words.
-fn without_status_codes(reason: &str) -> String {
-    let is_code = |word: &str| word.split('.').count() == 3 && word.split('.').all(is_digits);
-    Vec::from_iter(reason.split(' ').filter(|word| !is_code(word))).join(" ")
 }
 
 /// Why the message is late, or else how often the alerts have fired. Both together would leave no

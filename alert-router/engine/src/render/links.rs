@@ -12,13 +12,10 @@ use crate::labels::identity::Identity;
 use crate::labels::packed::to_labels;
 use crate::names::GroupId;
 use crate::policy::{Action, ActionLinks, Policy};
+use crate::runbook::{RUNBOOKS, runbook_name};
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
 
-/// How the alert rules name a runbook of this project: by its path on the router.
-const RUNBOOKS: &str = "/runbooks/";
-/// How the rules of 0.1.0 name one. This address is not ours, so it never becomes a link.
-const OLD_RUNBOOKS: &str = "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/";
 /// The longest URL, in bytes. This is the limit of a Discord button.
 const MAX_URL: usize = 512;
 /// All but the unreserved characters of RFC 3986.
@@ -136,12 +133,6 @@ pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<Strin
 /// The file of the runbook, if it is one of this project.
 pub(super) fn own_runbook(alert: &TrackedAlert) -> Option<&str> {
     runbook_name(annotated(alert, ["runbook_url", "runbook"])?)
-}
-
-/// The same for the address of a runbook.
-pub(crate) fn runbook_name(url: &str) -> Option<&str> {
-    url.strip_prefix(RUNBOOKS)
-        .or_else(|| url.strip_prefix(OLD_RUNBOOKS))
 }
 
 fn annotated<'a>(alert: &'a TrackedAlert, names: [&str; 2]) -> Option<&'a str> {
@@ -265,6 +256,7 @@ pub(super) fn for_digest(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::runbook::OLD_RUNBOOKS;
     use crate::webhook::Labels;
 
     #[test]

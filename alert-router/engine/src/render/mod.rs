@@ -14,6 +14,7 @@ mod chat;
 mod cluster_name;
 mod consequences;
 mod content;
+mod delay;
 pub(crate) mod details;
 mod digest;
 mod discord;
@@ -33,9 +34,10 @@ use std::cmp::Reverse;
 use crate::describe;
 use crate::describe::causes::Causes;
 use crate::event::Suppression;
-use crate::hold::{self, Held};
+use crate::hold::Held;
 use crate::names::GroupId;
 use crate::notification::{Digest, Kind, Notification};
+use crate::plan;
 use crate::policy::{Mentions, Policy, Severity};
 use crate::reaction;
 use crate::state::{Group, State};
@@ -120,7 +122,9 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
             None => Content::without_group(notification),
         },
     };
-    age::add_to_digest(&mut content, state, notification);
+    content
+        .omissions
+        .extend(age::of_digest(state, notification));
     consequences::add(&mut content, state, notification);
     consequences::add_causes(&mut content, state, notification);
     if state.takes_reactions(notification) && !content.resolved {
@@ -213,7 +217,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                     + usize::from(state.can_forget_sender(group, policy)),
                 cause: cause(state, &causes, id).cloned(),
                 inhibited: group.is_inhibited(),
-                hold: hold::of_group(state, policy, group, state.last_event_at),
+                hold: plan::held::of_group(state, policy, group, state.last_event_at),
             }
         })
         .collect();

@@ -9,6 +9,7 @@ use crate::describe;
 use crate::event::Suppression;
 use crate::hold::{self, Why};
 use crate::names::GroupId;
+use crate::plan;
 use crate::policy::{Policy, Severity};
 use crate::reaction::Reaction;
 use crate::state::{Group, State, TrackedAlert};
@@ -165,7 +166,7 @@ fn wait(group: &Group, state: &State, policy: &Policy, now: Timestamp) -> Option
         return Some(suppressed(Suppression::Inhibited, policy, now));
     }
 
-    let held = hold::of_group(state, policy, group, now)?;
+    let held = plan::held::of_group(state, policy, group, now)?;
     match (held.why, held.until) {
         // Its cause or its mute is listed, or it rings within minutes.
         (Why::Explained, None) | (Why::Muted | Why::Batch | Why::Delivery, _) => None,

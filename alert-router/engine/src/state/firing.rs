@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::subject::Subject;
+use crate::subject::Subject;
 use crate::time::Timestamp;
 
 /// One firing. An alert that gets another subject while it fires has one more with the same start.

@@ -6,14 +6,14 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::firing::History;
+use super::period::Period;
 use super::{DeliveryState, OWN_SENDER, TrackedAlert};
-use crate::episode::Period;
-use crate::event::Suppression;
 use crate::labels::packed::packed_bytes;
 use crate::names::{AlertKey, DeliveryId, TargetName};
 use crate::partner_news::{Acknowledgement, End};
 use crate::policy::{PARTNER_DOWN, Policy, QuietHours, Severity};
 use crate::reaction::WatchedMessage;
+use crate::suppression::Suppression;
 use crate::time::Timestamp;
 use crate::traits::AlertKind;
 use crate::webhook::{Labels, Webhook};

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use super::Group;
 use super::firing::Firing;
-use super::subject::Subject;
 use super::tracked_alert::alert_key;
 use super::waiting::Returned;
 use crate::names::{AlertKey, hash_number};
 use crate::reaction::FiringId;
+use crate::subject::Subject;
 use crate::time::Timestamp;
 use crate::webhook::Alert;
 

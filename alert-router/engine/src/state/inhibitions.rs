@@ -13,7 +13,6 @@ use std::time::Duration;
 use super::rules_by_name::RulesByName;
 use super::waiting::Cause;
 use super::{Group, Groups, TrackedAlert, nodes};
-use crate::hold;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{InhibitRule, Severity};
 use crate::time::Timestamp;
@@ -594,7 +593,7 @@ impl Entry {
             severity: alert.severity,
             absent: alert.absent,
             was_inhibited: matches!(alert.cause, Cause::Fires { .. })
-                || hold::rules::ends_unannounced_until(alert).is_some(),
+                || alert.inhibited_until().is_some(),
             in_doubt: alert.doubt().is_some(),
             unknown: alert.is_unknown(),
             ..Self::default()

@@ -1,5 +1,5 @@
-//! The engine's state: the alerts of each group, and what each target was sent about them. Data
-//! only, with its checkpoint.
+//! The engine's state: the alerts of each group, and what each target was sent about them. This
+//! module imports nothing that changes, holds, plans or shows the state.
 //!
 //! [`group`] contains the alerts of a group, [`target`] the state of a target and of its
 //! deliveries. `apply` changes the state, `plan` decides what to send next, `render` makes the
@@ -11,6 +11,7 @@
 
 pub(crate) mod certainty;
 pub(crate) mod ended;
+mod episode;
 mod firing;
 pub(crate) mod group;
 mod groups;
@@ -21,11 +22,14 @@ pub(crate) mod mute;
 pub(crate) mod nodes;
 pub(crate) mod outage;
 pub(crate) mod partner;
+pub(crate) mod period;
+mod recorded;
 mod resolution;
 mod rules_by_name;
-pub(crate) mod subject;
+mod subject;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
+pub(crate) mod wait_lengths;
 pub(crate) mod waiting;
 pub(crate) mod watchdog;
 pub(crate) mod watched;
@@ -35,9 +39,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::apply::Recorded;
 use crate::names::{AlertRef, AttemptId, GroupId, TargetName};
-use crate::old_journals::{format_1, format_4};
 use crate::policy::Policy;
 use crate::time::Timestamp;
 
@@ -45,6 +47,7 @@ pub(crate) use group::Group;
 pub(crate) use groups::Groups;
 pub(crate) use index::Index;
 pub(crate) use inhibitions::{Inhibitions, MAX_TRIED};
+use recorded::Recorded;
 pub(crate) use target::{DeliveryState, TargetState};
 pub(crate) use tracked_alert::TrackedAlert;
 
@@ -320,56 +323,8 @@ impl State {
     }
 }
 
-/// The version of a checkpoint. Increase it if the state changes its shape, and convert the
-/// checkpoints of all releases when they are read. A new field with a default does not need it.
-pub const CHECKPOINT_VERSION: u32 = 5;
-
-/// Why a checkpoint cannot be used.
-#[derive(Debug, thiserror::Error)]
-pub enum RestoreError {
-    /// The bytes are a checkpoint of another version.
-    #[error("checkpoint of version {found}, this engine reads {expected}")]
-    Version {
-        /// The version of the bytes.
-        found: u32,
-        /// The version this engine reads.
-        expected: u32,
-    },
-    /// The bytes are not a checkpoint, or damaged.
-    #[error("damaged checkpoint")]
-    Damaged(#[from] serde_json::Error),
-}
-
-#[derive(Serialize)]
-struct Checkpoint<'a> {
-    version: u32,
-    state: &'a State,
-}
-
-#[derive(Deserialize)]
-struct VersionOnly {
-    version: u32,
-}
-
-#[derive(Deserialize)]
-struct StateOnly {
-    state: State,
-}
-
 impl State {
-    /// Writes the whole state as JSON, which a person can read. Only the writer can fail: all maps
-    /// of the state have text keys.
-    pub(crate) fn write(&self, to: impl std::io::Write) -> std::io::Result<()> {
-        Ok(serde_json::to_writer(
-            to,
-            &Checkpoint {
-                version: CHECKPOINT_VERSION,
-                state: self,
-            },
-        )?)
-    }
-
-    /// A copy of what [`State::write`] writes. No group is copied.
+    /// A copy of all that a checkpoint has. No group is copied.
     pub(crate) fn snapshot(&self) -> Self {
         Self {
             groups: self.groups.clone(),
@@ -386,27 +341,5 @@ impl State {
             recorded: Recorded::default(),
             ..*self
         }
-    }
-
-    /// Reads the state of a checkpoint.
-    ///
-    /// # Errors
-    /// When the bytes are not a checkpoint of this or an earlier release.
-    pub(crate) fn from_bytes(bytes: &[u8], policy: &Policy) -> Result<Self, RestoreError> {
-        if format_1::is_checkpoint(bytes) {
-            return Ok(format_1::state(bytes)?);
-        }
-        let VersionOnly { version } = serde_json::from_slice(bytes)?;
-        if version != CHECKPOINT_VERSION && version != format_4::VERSION {
-            return Err(RestoreError::Version {
-                found: version,
-                expected: CHECKPOINT_VERSION,
-            });
-        }
-        let StateOnly { mut state } = serde_json::from_slice(bytes)?;
-        if version == format_4::VERSION {
-            format_4::complete(&mut state, bytes, policy)?;
-        }
-        Ok(state)
     }
 }

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::history::alert_hash;
-use super::subject::Subject;
 use super::{Group, TrackedAlert};
 use crate::policy::Severity;
 use crate::reaction::{Firings, Mute, MutedAlert};
+use crate::subject::Subject;
 use crate::time::Timestamp;
 
 /// An alert that keeps returning is fixed once it has stayed away for this long.

@@ -6,13 +6,12 @@ use std::num::NonZeroU64;
 use serde::{Deserialize, Serialize};
 
 use super::certainty::Certainty;
-use super::subject::SUBJECTS;
 use super::waiting::{Cause, Returned};
-use crate::hold;
 use crate::labels::packed::{PackedLabels, packed_bytes, pairs};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::Severity;
 use crate::time::Timestamp;
+use crate::webhook::SUBJECTS;
 use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Status, grafana};
 
@@ -235,7 +234,7 @@ impl TrackedAlert {
             return true;
         }
         let ended_at = self.end_reported_at();
-        ended_at.is_some() && ended_at < hold::rules::ends_unannounced_until(self)
+        ended_at.is_some() && ended_at < self.inhibited_until()
     }
 
     /// When its present fault began: that of its newest subject, if it has got one since its start.

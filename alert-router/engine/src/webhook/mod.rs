@@ -20,16 +20,16 @@ mod wire;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 
 use crate::time::Timestamp;
 
 pub use parse::{ParseError, parse};
 
-/// Names and values of labels or annotations, sorted.
-pub type Labels = BTreeMap<String, String>;
+pub use crate::labels::Labels;
+
+/// The annotation in which a rule lists the disks or nodes of an alert, with spaces between them.
+pub(crate) const SUBJECTS: &str = "subjects";
 
 /// One notification of one group of alerts. What the sender left out is empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

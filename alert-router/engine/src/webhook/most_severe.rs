@@ -9,7 +9,7 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess,
 
 use super::alert::read_alert;
 use super::{Alert, Limits, Status};
-use crate::policy::Severity;
+use crate::labels::severity::Severity;
 
 /// An alert counts once more for each so many labels and annotations, which take most of its
 /// memory.

@@ -1,8 +1,8 @@
 //! Cutting what a sender may have made too long. What is cut ends in `…`, so that nobody takes it
 //! for the whole.
 
+use super::SUBJECTS;
 use super::{Labels, Limits, evidence};
-use crate::state::subject::SUBJECTS;
 
 /// Labels the engine decides by: they are kept even when there are too many.
 const NEEDED: [&str; 9] = [

@@ -2,7 +2,7 @@
 
 use regex_lite::Regex;
 
-use crate::webhook::Labels;
+use super::Labels;
 
 /// A condition for one label. A missing label counts as empty. A regular expression must match the
 /// whole value.

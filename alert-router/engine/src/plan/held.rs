@@ -4,9 +4,10 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::{Held, Hold, NO_END, Reason, Why, rules};
+use super::news::news;
+use super::pending::next_news;
+use crate::hold::{Held, Hold, NO_END, Reason, Why, rules};
 use crate::names::{AlertKey, TargetName};
-use crate::plan;
 use crate::policy::{Policy, Severity};
 use crate::state::waiting::{Cause, Returned};
 use crate::state::{Group, State, TrackedAlert};
@@ -108,7 +109,7 @@ fn awaited<'a>(
     now: Timestamp,
 ) -> Option<Awaited<'a>> {
     let target_state = state.target_states.get(target)?;
-    let pending = plan::next_news(group, target, policy, target_state)?;
+    let pending = next_news(group, target, policy, target_state)?;
     let sent_revision = group
         .delivery_state(target)
         .map_or(0, |to| to.sent_revision);
@@ -120,14 +121,14 @@ fn awaited<'a>(
         Hold::new(Reason::Unsent(target.clone()), until)
     });
 
-    let mut news = None;
+    let mut named = None;
     if sent_revision > 0 {
-        let alerts = plan::news(group, pending.announced);
-        news = Some(alerts.into_iter().map(|alert| &alert.key).collect());
+        let alerts = news(group, pending.announced);
+        named = Some(alerts.into_iter().map(|alert| &alert.key).collect());
     }
     Some(Awaited {
         hold,
-        news,
+        news: named,
         sent_revision,
     })
 }

@@ -1,0 +1,165 @@
+//! Gives the ledger the facts of an episode whenever they change.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Context;
+use crate::describe;
+use crate::ending::Ending;
+use crate::episode::{EpisodeFacts, EpisodeNews, Standing};
+use crate::labels::affected_object::node;
+use crate::names::GroupId;
+use crate::state::{Group, TrackedAlert, nodes};
+use crate::time::Timestamp;
+
+impl Group {
+    /// Adds the facts of its episode to the last decision, if they may have changed.
+    pub(crate) fn record_episode(&mut self, context: &mut Context<'_>, id: &GroupId) {
+        let has_just_ended = self.closed_at == Some(context.at) && self.last_end.is_none();
+        if self.revision == self.period.recorded_revision || !(self.open || has_just_ended) {
+            return;
+        }
+        let Some(news) = context.log.episode_news() else {
+            return;
+        };
+        self.period.recorded_revision = self.revision;
+
+        let end = self.end_of_alerts().filter(|_| !self.open);
+        // A second Alertmanager has repeated the firing, and now repeats its end.
+        if let Some(earlier) = self.period.earlier
+            && end.is_some()
+            && end <= earlier.ended_at
+            && end < self.period.latest.started_at
+        {
+            news.push(EpisodeNews::LateCopy {
+                group: id.clone(),
+                key: self.period.latest.key,
+            });
+            self.period.latest = earlier;
+            self.period.earlier = None;
+            return;
+        }
+
+        let start = self.start_of_alerts(context.at);
+        self.period.latest.started_at = Some(start);
+        self.period.latest.ended_at = end.map(|end| end.max(start));
+        news.push(EpisodeNews::Facts(Box::new(self.facts(id))));
+    }
+
+    fn alerts_of_episode(&self) -> impl Iterator<Item = &TrackedAlert> {
+        let alerts = self.alerts.iter();
+        alerts.filter(|alert| alert.firing || alert.fired_revision >= self.period.first_revision)
+    }
+
+    /// Whether an alert is back with the start that it had in the episode before.
+    fn is_return(&self, alert: &TrackedAlert) -> bool {
+        let earlier_end = self.period.earlier.and_then(|earlier| earlier.ended_at);
+        let is_known = alert.announced_before || alert.received_at < alert.changed_at;
+        is_known && Some(alert.started_at()) < earlier_end
+    }
+
+    fn start_of_alerts(&self, at: Timestamp) -> Timestamp {
+        if self.period.latest.key == 0 {
+            return self.episode_start();
+        }
+
+        let starts = self.alerts_of_episode().map(|alert| {
+            if self.is_return(alert) {
+                alert.changed_at
+            } else {
+                alert.started_at()
+            }
+        });
+        let start = starts.chain(self.period.latest.started_at).min();
+        start.unwrap_or(at)
+    }
+
+    fn end_of_alerts(&self) -> Option<Timestamp> {
+        if self.stale {
+            return self.closed_at;
+        }
+        let ends = self.alerts_of_episode().filter_map(|alert| alert.ended_at);
+        ends.max().or(self.closed_at)
+    }
+
+    fn facts(&self, id: &GroupId) -> EpisodeFacts {
+        let alerts: Vec<&TrackedAlert> = self.alerts_of_episode().collect();
+        let mut hosts = BTreeMap::new();
+        for alert in alerts.iter().filter(|alert| alert.firing || !self.open) {
+            for host in hosts_of(alert) {
+                let severity = hosts.entry(host).or_insert(alert.severity);
+                *severity = alert.severity.max(*severity);
+            }
+        }
+
+        // The end of an alert of the router has lost the details of its start.
+        let text = if self.open {
+            describe::subject(self)
+        } else if let Some(host) = alerts.iter().find_map(|one| self.maintained_host(one)) {
+            // It may have ended before the time that its notice names.
+            format!("{host}: maintenance")
+        } else if self.is_own() {
+            self.subject.clone()
+        } else {
+            describe::subject_of(alerts.clone())
+        };
+        let names = alerts.iter().filter_map(|one| one.labels.get("alertname"));
+        let severity = alerts.iter().map(|alert| alert.severity).max();
+        let things = alerts.iter().map(|alert| nodes::other_names(&alert.labels));
+        let things = Vec::from_iter(things.flatten());
+        let listed = alerts.iter().flat_map(|alert| alert.subjects());
+
+        EpisodeFacts {
+            group: id.clone(),
+            number: self.episode,
+            key: self.period.latest.key,
+            text,
+            alerts: first(names),
+            subjects: first(listed.chain(things.iter().map(String::as_str))),
+            hosts: hosts.into_iter().take(EpisodeFacts::MAX_LISTED).collect(),
+            severity: severity.or(Some(self.peak_severity)),
+            is_maintenance: self.is_notice(),
+            started_at: self.episode_start(),
+            standing: self.standing(),
+            ended_at: self.episode_end(),
+            unknown_since: self.unknown_since(),
+        }
+    }
+
+    /// The host, if this is the notice of a maintenance.
+    fn maintained_host<'a>(&self, alert: &'a TrackedAlert) -> Option<&'a str> {
+        let about = alert.labels.get("about").filter(|_| self.is_notice())?;
+        about.strip_prefix("maintenance/")
+    }
+
+    fn standing(&self) -> Standing {
+        if self.unknown_since().is_some() {
+            return Standing::Unknown;
+        }
+        if self.open {
+            return Standing::Firing;
+        }
+        match self.ending() {
+            _ if self.stale => Standing::NoLongerReported,
+            Ending::Recovered => Standing::Over,
+            Ending::Removed => Standing::Removed,
+            Ending::NoLongerReported => Standing::NoLongerReported,
+        }
+    }
+}
+
+/// The nodes that an alert lists, or else its own host. A pod is none.
+fn hosts_of(alert: &TrackedAlert) -> Vec<String> {
+    let lists_nodes = !alert.annotations.get("nodes").unwrap_or("").is_empty();
+    if lists_nodes || node(&alert.labels).is_some() {
+        return nodes::short_names(alert);
+    }
+    Vec::new()
+}
+
+fn first<'a>(words: impl Iterator<Item = &'a str>) -> BTreeSet<String> {
+    let words = BTreeSet::from_iter(words).into_iter();
+    words
+        .take(EpisodeFacts::MAX_LISTED)
+        .map(str::to_owned)
+        .collect()
+}

@@ -1,0 +1,44 @@
+//! When the latest episode of a group began and ended.
+
+use super::Group;
+use super::period::{Period, Times};
+use crate::names::hash_number;
+use crate::time::Timestamp;
+
+impl Group {
+    /// When its latest episode began. Every page shows this time.
+    pub(crate) fn episode_start(&self) -> Timestamp {
+        let started_at = self.period.latest.started_at;
+        started_at.unwrap_or_else(|| self.started_at())
+    }
+
+    /// When its latest episode ended.
+    pub(crate) fn episode_end(&self) -> Option<Timestamp> {
+        if self.open {
+            return None;
+        }
+        let ended_at = self.period.latest.ended_at.or_else(|| self.ended_at());
+        Some(ended_at.unwrap_or(self.changed_at))
+    }
+
+    /// Call this before a closed group is opened.
+    pub(crate) fn begin_period(&mut self, at: Timestamp) {
+        let earlier = Times {
+            started_at: Some(self.episode_start()),
+            ended_at: self.episode_end(),
+            ..self.period.latest
+        };
+        // The revision alone is not enough: it begins anew when a group is forgotten.
+        let key = hash_number([at.0.to_string().as_str(), &self.revision.to_string()]);
+
+        self.period = Period {
+            latest: Times {
+                key: (key >> 32) as u32 | 1,
+                ..Times::default()
+            },
+            earlier: Some(earlier).filter(|_| self.episode > 0),
+            first_revision: self.revision + 1,
+            recorded_revision: 0,
+        };
+    }
+}
