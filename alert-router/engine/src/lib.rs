@@ -160,6 +160,7 @@ pub use render::{
     GraphSubject, GroupDetails, Importance, Link, MailMessage, PushMessage, Span,
 };
 pub use scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
+pub use state::Behaviour;
 pub use time::{Timestamp, Zone};
 pub use traits::AlertKind;
 pub use webhook::{Alert, Labels, Limits, ParseError, Status, Webhook, parse};

@@ -9,7 +9,7 @@ pub(crate) mod episodes;
 pub(crate) mod last_good;
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Decision, Engine, Format1Event, Timestamp};
+use gjallarhorn_engine::{Behaviour, Decision, Engine, Format1Event, Timestamp};
 
 use crate::journal::load::StoredEvent;
 use crate::journal::rows::{CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED, REPEATING_CONFIGURED};
@@ -58,14 +58,11 @@ pub(crate) fn apply_format_1(
 
 /// If `row` is the start of an earlier release, the engine decides the next events as that did.
 pub(crate) fn decide_as_its_release(engine: &mut Engine, row: &StoredEvent) {
-    let kind = row.kind.as_str();
-    if kind == OLD_CONFIGURED {
-        engine.believe_every_end();
-    }
-    if [EDITING_CONFIGURED, OLD_CONFIGURED].contains(&kind) {
-        engine.take_warnings_as_named();
-    }
-    if [REPEATING_CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED].contains(&kind) {
-        engine.announce_every_return();
-    }
+    let behaviour = match row.kind.as_str() {
+        OLD_CONFIGURED => Behaviour::BelievesEveryEnd,
+        EDITING_CONFIGURED => Behaviour::EditsForWarnings,
+        REPEATING_CONFIGURED => Behaviour::NotifiesOfEveryReturn,
+        _ => return,
+    };
+    engine.replay_with(behaviour);
 }

@@ -43,7 +43,7 @@ use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
 use crate::names::{DeliveryId, TargetName};
 use crate::policy::{Fallback, Policy};
-use crate::state::{Group, SenderState, State, TargetState};
+use crate::state::{Behaviour, Group, SenderState, State, TargetState};
 use crate::time::Timestamp;
 use crate::webhook::{Labels, Webhook};
 
@@ -153,9 +153,10 @@ impl State {
         let at = context.at;
         let policy = context.policy;
         self.started_at = at;
-        self.knows_unknown = true;
-        self.holds_returns = true;
-        self.begin_to_name_warnings();
+        if !self.behaviour.names_warnings() {
+            self.take_warnings_as_named();
+        }
+        self.behaviour = Behaviour::Current;
         for target in targets {
             let target_state = self.target_states.entry(target.clone()).or_insert_with(|| {
                 context

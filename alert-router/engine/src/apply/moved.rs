@@ -104,7 +104,8 @@ impl State {
         alerts: &[&Alert],
     ) {
         // The events of an earlier release are replayed into the groups that it made.
-        if !self.names_warnings || !alerts.iter().any(|alert| identity(alert).is_some()) {
+        if !self.behaviour.names_warnings() || !alerts.iter().any(|alert| identity(alert).is_some())
+        {
             return self.receive_alerts(context, received, alerts);
         }
         let own = self.find_group(context, received, alerts);

@@ -290,7 +290,7 @@ impl State {
         host: &str,
         until: Option<Timestamp>,
     ) {
-        if self.knows_unknown {
+        if self.behaviour.knows_unknown() {
             let time = day_and_time(
                 until.unwrap_or(context.at),
                 context.at,
@@ -374,7 +374,10 @@ impl State {
     ) {
         let policy = context.policy;
         // A partner may deliver first, and the alert would never end. A rule tells in its place.
-        if policy.partner.is_some() || !self.knows_unknown || self.target_alert(target).is_some() {
+        if policy.partner.is_some()
+            || !self.behaviour.knows_unknown()
+            || self.target_alert(target).is_some()
+        {
             return;
         }
         let waiting = |name| due_since(self, policy, name, context.at);

@@ -82,10 +82,7 @@ fn takes_place(new: &TrackedAlert, old: &TrackedAlert, at: Timestamp) -> bool {
 impl State {
     /// An earlier release sent no message about a warning that joined. Those that fire count as
     /// named, so an upgrade sends nothing.
-    pub(super) fn begin_to_name_warnings(&mut self) {
-        if std::mem::replace(&mut self.names_warnings, true) {
-            return;
-        }
+    pub(super) fn take_warnings_as_named(&mut self) {
         for alert in self.groups.values_mut().flat_map(|group| &mut group.alerts) {
             if alert.firing && alert.severity == Severity::Warning && !alert.is_inhibited() {
                 alert.continues = Some(NonZeroU64::MIN);

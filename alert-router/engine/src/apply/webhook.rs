@@ -126,14 +126,17 @@ impl State {
         id: &GroupId,
     ) {
         let first_event_at = self.first_event_at.unwrap_or(context.at);
-        let readings = if self.knows_unknown {
+        let readings = if self.behaviour.knows_unknown() {
             self.read(context, received.sender, alerts, id)
         } else {
             Vec::new()
         };
         // Only a complete webhook closes a group whose last one has left alerts out.
         let is_cut = |group: &Group| group.truncated_alerts > 0;
-        if self.knows_unknown && readings.is_empty() && !self.groups.get(id).is_some_and(is_cut) {
+        if self.behaviour.knows_unknown()
+            && readings.is_empty()
+            && !self.groups.get(id).is_some_and(is_cut)
+        {
             let decision = context
                 .log
                 .record(DecisionKind::Ignored, "the alert has ended here already")
@@ -144,7 +147,11 @@ impl State {
             .iter()
             .map(|reading| reading.merged.as_ref())
             .collect();
-        let alerts = if self.knows_unknown { &merged } else { alerts };
+        let alerts = if self.behaviour.knows_unknown() {
+            &merged
+        } else {
+            alerts
+        };
         if !self.groups.contains_key(id) {
             let ended_before_start = |alert: &&Alert| {
                 alert.status == Status::Resolved && alert.starts_at < first_event_at
@@ -208,7 +215,7 @@ impl State {
             received,
             id,
             first_event_at,
-            holds_returns: self.holds_returns,
+            holds_returns: self.behaviour.holds_returns(),
             readings,
         }
         .run(&mut group, alerts, is_finished);
@@ -217,7 +224,7 @@ impl State {
             .filter(|alert| alert.status == Status::Resolved);
         let ended: Vec<AlertKey> = ended.map(|alert| alert_key(alert)).collect();
         // The events of a release that believed every end are replayed.
-        if self.knows_unknown {
+        if self.behaviour.knows_unknown() {
             self.record_ends(&group, &ended.iter().collect(), false);
         }
         if group.open {

@@ -9,7 +9,7 @@ use serde_json::{Error, Value, from_value, json};
 use crate::names::{GroupId, TargetName, hash};
 use crate::notification::Notification;
 use crate::policy::Capabilities;
-use crate::state::{Group, OWN_SENDER, SenderState, State, TargetState};
+use crate::state::{Behaviour, Group, OWN_SENDER, SenderState, State, TargetState};
 use crate::subject::Subject;
 use crate::time::Timestamp;
 
@@ -134,6 +134,7 @@ pub(crate) fn state(bytes: &[u8]) -> Result<State, Error> {
         first_event_at: old.born,
         aliases: old.aliases,
         table_full: old.turned_away > 0,
+        behaviour: Behaviour::BelievesEveryEnd,
         ..State::default()
     };
     for (id, OldGroup(mut group)) in old.groups {

@@ -11,7 +11,7 @@ use crate::decision::{Decision, DecisionLog};
 use crate::event::Event;
 use crate::notification::Notification;
 use crate::policy::Policy;
-use crate::state::{State, TargetState};
+use crate::state::{Behaviour, State, TargetState};
 use crate::time::Timestamp;
 
 /// An event of a journal of format 1, for [`crate::Engine::apply_format_1`].
@@ -62,6 +62,7 @@ impl Engine {
     /// the router that wrote it had none.
     pub fn apply_format_1(&mut self, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
         let Self { state, policy, .. } = self;
+        state.behaviour = Behaviour::BelievesEveryEnd;
         // That format has no event for a new target.
         for target in policy.targets.keys() {
             state

@@ -9,6 +9,7 @@
 //! cause. `subject` says when an alert is about another disk or node, `mute` what a 🔕 covers, and
 //! `watched` which messages take reactions. `outage` remembers a dead Prometheus or Alertmanager.
 
+mod behaviour;
 pub(crate) mod certainty;
 pub(crate) mod ended;
 mod episode;
@@ -43,6 +44,7 @@ use crate::names::{AlertRef, AttemptId, GroupId, TargetName};
 use crate::policy::Policy;
 use crate::time::Timestamp;
 
+pub use behaviour::Behaviour;
 pub(crate) use group::Group;
 pub(crate) use groups::Groups;
 pub(crate) use index::Index;
@@ -75,17 +77,9 @@ pub(crate) struct State {
     pub(crate) started_at: Timestamp,
     /// New alerts were refused for lack of room, and there has been no room since.
     pub(crate) table_full: bool,
-    /// Alerts can be unknown. Not so while the events of a release that believed every end are
-    /// replayed.
-    #[serde(default)]
-    pub(crate) knows_unknown: bool,
-    /// A warning that joins a group gets a message, and an alert outlasts its exporter's pod. Not
-    /// so in the state and the events of an earlier release.
-    #[serde(default)]
-    pub(crate) names_warnings: bool,
-    /// An alert may return without a new message. Not so in the events of an earlier release.
-    #[serde(default)]
-    pub(crate) holds_returns: bool,
+    /// Differs from the default only while the events of an earlier release are replayed.
+    #[serde(flatten)]
+    pub(crate) behaviour: Behaviour,
     /// The end of an alert without evidence waits until Prometheus has said whether its scrape
     /// target is up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -201,7 +201,7 @@ impl State {
         since: Timestamp,
     ) {
         let at = context.at;
-        let ids = self.groups_with(sender, |_| self.knows_unknown);
+        let ids = self.groups_with(sender, |_| self.behaviour.knows_unknown());
         self.judge(context, &ids, |alert, transitions| {
             if alert.doubt().is_none() {
                 transitions.raise(

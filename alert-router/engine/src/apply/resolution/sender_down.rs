@@ -344,7 +344,7 @@ impl State {
                 .since(*sender.without_rules_since.get_or_insert(context.at));
             let wait = match were_loaded {
                 // The events of an earlier release are replayed, which waited so long.
-                _ if !self.names_warnings => LONG_ENOUGH,
+                _ if !self.behaviour.names_warnings() => LONG_ENOUGH,
                 true => WITHOUT_RULES,
                 false => BEFORE_RULES,
             };
