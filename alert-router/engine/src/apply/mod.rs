@@ -88,7 +88,7 @@ pub(crate) fn apply(
             delivery,
             webhook,
         } => {
-            state.receive(
+            state.apply_webhook(
                 context,
                 &ReceivedWebhook {
                     sender: source,

@@ -96,22 +96,22 @@ struct Sent<'w> {
 }
 
 impl State {
-    /// Processes the alerts of a webhook. Each that has moved goes to the group that has it.
-    pub(super) fn receive_moving(
+    /// Gives each alert of a webhook to its group: that of the webhook, or the one that has the
+    /// alert from before its exporter's pod moved.
+    pub(super) fn split_among_groups(
         &mut self,
         context: &mut Context<'_>,
         received: &ReceivedWebhook<'_>,
         alerts: &[&Alert],
     ) {
-        // The events of an earlier release are replayed into the groups that it made.
-        if !self.behaviour.names_warnings() || !alerts.iter().any(|alert| identity(alert).is_some())
-        {
-            return self.receive_alerts(context, received, alerts);
-        }
         let own = self.find_group(context, received, alerts);
-        let moved = self.find_moved(received, &own, alerts);
+        let mut moved = BTreeMap::new();
+        // The events of an earlier release are replayed into the groups that it made.
+        if self.behaviour.names_warnings() && alerts.iter().any(|alert| identity(alert).is_some()) {
+            moved = self.find_moved(received, &own, alerts);
+        }
         if moved.is_empty() {
-            return self.receive_into(context, received, alerts, &own);
+            return self.merge_unless_outdated(context, received, alerts, &own);
         }
         let taken: BTreeSet<&String> = moved
             .values()
@@ -144,7 +144,7 @@ impl State {
                 alerts,
                 ..frame.clone()
             };
-            self.receive_into(
+            self.merge_unless_outdated(
                 context,
                 &ReceivedWebhook {
                     webhook,

@@ -190,11 +190,9 @@ impl State {
             delivery: &DeliveryId::default(),
             webhook: &webhook,
         };
-        self.receive_alerts(
-            context,
-            &received,
-            &webhook.alerts.iter().collect::<Vec<_>>(),
-        );
+        let alerts = Vec::from_iter(&webhook.alerts);
+        let id = self.find_group(context, &received, &alerts);
+        self.merge_unless_outdated(context, &received, &alerts, &id);
     }
 
     /// The group of the own alerts with this label `about`.

@@ -28,8 +28,12 @@ const MAX_COMPARED: usize = 16;
 const MAX_ALIASES: usize = 1024;
 
 impl State {
-    /// Processes a webhook.
-    pub(crate) fn receive(&mut self, context: &mut Context<'_>, received: &ReceivedWebhook<'_>) {
+    /// Records the sender and the Watchdog alert of a webhook, and applies its other alerts.
+    pub(crate) fn apply_webhook(
+        &mut self,
+        context: &mut Context<'_>,
+        received: &ReceivedWebhook<'_>,
+    ) {
         self.update_sender(context, received.sender);
         let is_named = |alert: &Alert, name| {
             alert
@@ -62,7 +66,7 @@ impl State {
         });
         let has_dropped = self.drop_by_routes(context, received, &mut alerts);
         if !alerts.is_empty() {
-            self.receive_moving(context, received, &alerts);
+            self.split_among_groups(context, received, &alerts);
         } else if watchdogs.is_empty() && !has_dropped {
             context.log.record(
                 DecisionKind::Ignored,
@@ -106,19 +110,9 @@ impl State {
         !dropped.is_empty()
     }
 
-    /// Processes the alerts of a webhook, without the watchdog.
-    pub(super) fn receive_alerts(
-        &mut self,
-        context: &mut Context<'_>,
-        received: &ReceivedWebhook<'_>,
-        alerts: &[&Alert],
-    ) {
-        let id = self.find_group(context, received, alerts);
-        self.receive_into(context, received, alerts, &id);
-    }
-
-    /// Processes alerts that belong to this group.
-    pub(super) fn receive_into(
+    /// Merges the alerts of one group into it, apart from those that were resolved here already or
+    /// before the router's first start.
+    pub(super) fn merge_unless_outdated(
         &mut self,
         context: &mut Context<'_>,
         received: &ReceivedWebhook<'_>,
@@ -127,7 +121,7 @@ impl State {
     ) {
         let first_event_at = self.first_event_at.unwrap_or(context.at);
         let readings = if self.behaviour.knows_unknown() {
-            self.read(context, received.sender, alerts, id)
+            self.read_evidence(context, received.sender, alerts, id)
         } else {
             Vec::new()
         };
@@ -163,11 +157,11 @@ impl State {
             }
             self.make_room(context.policy);
         }
-        self.update_alerts(context, received, alerts, &readings, id);
+        self.merge_and_review(context, received, alerts, &readings, id);
     }
 
     /// Reads what the alerts of a webhook prove. Those that are known to be over are left out.
-    fn read<'a>(
+    fn read_evidence<'a>(
         &mut self,
         context: &Context<'_>,
         sender: &str,
@@ -190,8 +184,9 @@ impl State {
         readings
     }
 
-    /// Updates a group, which may be new, with the alerts of a webhook.
-    pub(super) fn update_alerts(
+    /// Merges alerts into their group, which may be new. Then reviews what depends on them: the
+    /// inhibitions, the causes of missing data, and the alerts that are in doubt.
+    fn merge_and_review(
         &mut self,
         context: &mut Context<'_>,
         received: &ReceivedWebhook<'_>,
