@@ -18,7 +18,7 @@ use crate::reaction::OpenMessage;
 use crate::render::muted::Muted;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
 use crate::scrape::{Scrape, ScrapeAnswers, ScrapeQuestion};
-use crate::state::group::Refused;
+use crate::state::group_parts::Refused;
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels};
@@ -352,11 +352,11 @@ impl Engine {
             .state
             .groups
             .iter()
-            .filter(|(_, group)| group.open && group.sender == sender);
+            .filter(|(_, group)| group.episode.open && group.origin.sender == sender);
         let reported = |(id, group): (&GroupId, &Group)| ReportedGroup {
             id: id.clone(),
             alerts: group.firing().map(|alert| alert.key.clone()).collect(),
-            suppression: group.suppression,
+            suppression: group.muting.suppression,
         };
         groups.map(reported).collect()
     }
@@ -367,7 +367,7 @@ impl Engine {
             .state
             .groups
             .values()
-            .filter(|group| group.open && group.sender == sender);
+            .filter(|group| group.episode.open && group.origin.sender == sender);
 
         let mut reported = Vec::new();
         for group in groups {
@@ -378,7 +378,7 @@ impl Engine {
             reported.extend(group.firing().map(|alert| ReportedAlert {
                 key: alert.key.clone(),
                 starts_at: alert.senders_start(),
-                origin: group.external_url.clone(),
+                origin: group.origin.external_url.clone(),
                 was_listed: alert.was_listed,
                 is_lost: alert.is_lost(),
                 has_evidence: alert.evidence_id().is_some(),
@@ -403,7 +403,7 @@ impl Engine {
         };
         let groups = self.state.groups.values();
         groups
-            .filter(|group| group.open && group.sender == sender)
+            .filter(|group| group.episode.open && group.origin.sender == sender)
             .flat_map(Group::firing)
             .filter(has_grown)
             .map(|known| known.key.fingerprint.clone())
@@ -449,8 +449,8 @@ impl Engine {
     pub fn has_refused_alert(&self) -> bool {
         let mut groups = self.state.groups.values();
         groups.any(|group| {
-            let is_unheard = |refused: Refused| group.heard_revision < refused.revision;
-            group.open && group.refused.is_some_and(is_unheard)
+            let is_unheard = |refused: Refused| group.revisions.heard < refused.revision;
+            group.episode.open && group.reminder.refused.is_some_and(is_unheard)
         })
     }
 
@@ -459,7 +459,7 @@ impl Engine {
         self.state
             .groups
             .values()
-            .filter(|group| group.open)
+            .filter(|group| group.episode.open)
             .flat_map(Group::unknown)
             .count()
     }

@@ -18,13 +18,13 @@ impl State {
         since: Option<Timestamp>,
     ) {
         let is_news = |group: &Group| {
-            group.open && (since.is_some() || group.acknowledgement.since.is_some())
+            group.episode.open && (since.is_some() || group.muting.acknowledgement.since.is_some())
         };
         if !self.groups.get(id).is_some_and(is_news) {
             return;
         }
         self.update_group(context.policy, id, |group| {
-            let said = &mut group.acknowledgement;
+            let said = &mut group.muting.acknowledgement;
             said.since = since;
             // A partner must learn of the change.
             if context.policy.is_pair() {
@@ -60,16 +60,18 @@ impl State {
         if self
             .groups
             .get(id)
-            .is_some_and(|group| !group.open && suppression.is_none())
+            .is_some_and(|group| !group.episode.open && suppression.is_none())
         {
             // A silence outlasts the episode. The message about the end does not show it.
-            self.update_group(context.policy, id, |group| group.suppression = None);
+            self.update_group(context.policy, id, |group| group.muting.suppression = None);
         } else if self
             .groups
             .get(id)
-            .is_some_and(|group| group.open && group.suppression != suppression)
+            .is_some_and(|group| group.episode.open && group.muting.suppression != suppression)
         {
-            self.update_group(context.policy, id, |group| group.suppression = suppression);
+            self.update_group(context.policy, id, |group| {
+                group.muting.suppression = suppression
+            });
             let text = match suppression {
                 Some(Suppression::Silenced(until)) => {
                     format!(
@@ -94,8 +96,10 @@ impl State {
     ) {
         let at = context.at;
         self.update_group(context.policy, id, |group| {
-            group.record_state_change(at);
-            group.add_to_timeline(at, &text, context.policy.bounds.timeline);
+            group.revisions.record_state_change(at);
+            group
+                .timeline
+                .add(at, &text, context.policy.bounds.timeline);
         });
         context.log.record(what, text).group(id);
     }

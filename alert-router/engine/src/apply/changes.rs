@@ -106,7 +106,9 @@ pub(super) fn add_to_timeline(
     const MAX_NAMED: usize = 2;
     if keys.len() > MAX_NAMED {
         let suffix = if suffix.is_empty() { " fired" } else { suffix };
-        return group.add_to_timeline(at, &format!("{} alerts{suffix}", keys.len()), max_entries);
+        return group
+            .timeline
+            .add(at, &format!("{} alerts{suffix}", keys.len()), max_entries);
     }
     let name = match describe::have_several_places(group.alerts.iter()) {
         true => describe::placed_text,
@@ -120,6 +122,6 @@ pub(super) fn add_to_timeline(
             Ending::Recovered => format!("{}{suffix}", name(alert)),
             ending => format!("{} ({})", name(alert), ending.word()),
         };
-        group.add_to_timeline(at, &text, max_entries);
+        group.timeline.add(at, &text, max_entries);
     }
 }

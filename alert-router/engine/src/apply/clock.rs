@@ -125,22 +125,22 @@ impl State {
         let policy = context.policy;
         self.update_group(policy, id, |group| {
             // Alertmanager sends nothing about it, but its API still has it.
-            if group.is_suppressed(at) {
-                group.last_webhook_at = at;
+            if group.muting.is_suppressed(at) {
+                group.origin.last_webhook_at = at;
                 return;
             }
-            let without_webhook = duration(at.since(group.last_webhook_at));
+            let without_webhook = duration(at.since(group.origin.last_webhook_at));
             let reason = format!("no webhook has mentioned it for {without_webhook}");
             context
                 .log
                 .record(DecisionKind::Forgotten, reason)
                 .group(id);
-            group.open = false;
-            group.stale = true;
-            group.closed_at = Some(at);
-            group.record_state_change(at);
+            group.episode.open = false;
+            group.episode.stale = true;
+            group.episode.closed_at = Some(at);
+            group.revisions.record_state_change(at);
             group.record_episode(context, id);
-            group.add_to_timeline(
+            group.timeline.add(
                 at,
                 &format!("no news for {without_webhook}"),
                 policy.bounds.timeline,
@@ -171,9 +171,9 @@ impl State {
                 .group(id)
                 .target(target)
                 .alerts(alerts);
-            let revision = group.revision;
+            let revision = group.revisions.latest;
             let severity = group.severity();
-            let open = group.open;
+            let open = group.episode.open;
             let is_unknown = group.unknown_since().is_some();
             let delivery = group.delivery_state_mut(target);
             delivery.shows_unknown = is_unknown;
@@ -250,31 +250,14 @@ impl Group {
     /// Moves the times by the router's clock. Those by the sender's clock stay as they are.
     fn shift(&mut self, by_ms: i64) {
         let shift = |at: &mut Timestamp| *at = at.shifted(by_ms);
-        [
-            &mut self.opened_at,
-            &mut self.changed_at,
-            &mut self.last_webhook_at,
-        ]
-        .into_iter()
-        .for_each(shift);
-        let optional = [
-            &mut self.closed_at,
-            &mut self.end_waits_until,
-            &mut self.reminded_at,
-            &mut self.maintenance_until,
-            &mut self.acknowledgement.since,
-        ];
-        optional
-            .into_iter()
-            .chain([&mut self.review_at])
-            .flatten()
-            .for_each(shift);
-        self.refused
-            .iter_mut()
-            .for_each(|refused| shift(&mut refused.retry_at));
-        self.timeline
-            .iter_mut()
-            .for_each(|entry| shift(&mut entry.at));
+        shift(&mut self.origin.last_webhook_at);
+        shift(&mut self.revisions.changed_at);
+        self.review_at.iter_mut().for_each(shift);
+        self.episode.shift(by_ms);
+        self.reminder.shift(by_ms);
+        self.muting.shift(by_ms);
+        self.timeline.shift(by_ms);
+
         for alert in &mut self.alerts {
             shift(&mut alert.received_at);
             shift(&mut alert.changed_at);

@@ -14,51 +14,60 @@ use crate::time::Timestamp;
 impl Group {
     /// Adds the facts of its episode to the last decision, if they may have changed.
     pub(crate) fn record_episode(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let has_just_ended = self.closed_at == Some(context.at) && self.last_end.is_none();
-        if self.revision == self.period.recorded_revision || !(self.open || has_just_ended) {
+        let has_just_ended =
+            self.episode.closed_at == Some(context.at) && self.episode.last_end.is_none();
+        if self.revisions.latest == self.episode.period.recorded_revision
+            || !(self.episode.open || has_just_ended)
+        {
             return;
         }
         let Some(news) = context.log.episode_news() else {
             return;
         };
-        self.period.recorded_revision = self.revision;
+        self.episode.period.recorded_revision = self.revisions.latest;
 
-        let end = self.end_of_alerts().filter(|_| !self.open);
+        let end = self.end_of_alerts().filter(|_| !self.episode.open);
         // A second Alertmanager has repeated the firing, and now repeats its end.
-        if let Some(earlier) = self.period.earlier
+        if let Some(earlier) = self.episode.period.earlier
             && end.is_some()
             && end <= earlier.ended_at
-            && end < self.period.latest.started_at
+            && end < self.episode.period.latest.started_at
         {
             news.push(EpisodeNews::LateCopy {
                 group: id.clone(),
-                key: self.period.latest.key,
+                key: self.episode.period.latest.key,
             });
-            self.period.latest = earlier;
-            self.period.earlier = None;
+            self.episode.period.latest = earlier;
+            self.episode.period.earlier = None;
             return;
         }
 
         let start = self.start_of_alerts(context.at);
-        self.period.latest.started_at = Some(start);
-        self.period.latest.ended_at = end.map(|end| end.max(start));
+        self.episode.period.latest.started_at = Some(start);
+        self.episode.period.latest.ended_at = end.map(|end| end.max(start));
         news.push(EpisodeNews::Facts(Box::new(self.facts(id))));
     }
 
     fn alerts_of_episode(&self) -> impl Iterator<Item = &TrackedAlert> {
         let alerts = self.alerts.iter();
-        alerts.filter(|alert| alert.firing || alert.fired_revision >= self.period.first_revision)
+        alerts.filter(|alert| {
+            alert.firing || alert.fired_revision >= self.episode.period.first_revision
+        })
     }
 
     /// Whether an alert is back with the start that it had in the episode before.
     fn is_return(&self, alert: &TrackedAlert) -> bool {
-        let earlier_end = self.period.earlier.and_then(|earlier| earlier.ended_at);
+        let earlier_end = self
+            .episode
+            .period
+            .earlier
+            .and_then(|earlier| earlier.ended_at);
         let is_known = alert.announced_before || alert.received_at < alert.changed_at;
         is_known && Some(alert.started_at()) < earlier_end
     }
 
     fn start_of_alerts(&self, at: Timestamp) -> Timestamp {
-        if self.period.latest.key == 0 {
+        if self.episode.period.latest.key == 0 {
             return self.episode_start();
         }
 
@@ -69,22 +78,25 @@ impl Group {
                 alert.started_at()
             }
         });
-        let start = starts.chain(self.period.latest.started_at).min();
+        let start = starts.chain(self.episode.period.latest.started_at).min();
         start.unwrap_or(at)
     }
 
     fn end_of_alerts(&self) -> Option<Timestamp> {
-        if self.stale {
-            return self.closed_at;
+        if self.episode.stale {
+            return self.episode.closed_at;
         }
         let ends = self.alerts_of_episode().filter_map(|alert| alert.ended_at);
-        ends.max().or(self.closed_at)
+        ends.max().or(self.episode.closed_at)
     }
 
     fn facts(&self, id: &GroupId) -> EpisodeFacts {
         let alerts: Vec<&TrackedAlert> = self.alerts_of_episode().collect();
         let mut hosts = BTreeMap::new();
-        for alert in alerts.iter().filter(|alert| alert.firing || !self.open) {
+        for alert in alerts
+            .iter()
+            .filter(|alert| alert.firing || !self.episode.open)
+        {
             for host in hosts_of(alert) {
                 let severity = hosts.entry(host).or_insert(alert.severity);
                 *severity = alert.severity.max(*severity);
@@ -92,13 +104,13 @@ impl Group {
         }
 
         // The end of an alert of the router has lost the details of its start.
-        let text = if self.open {
+        let text = if self.episode.open {
             describe::subject(self)
         } else if let Some(host) = alerts.iter().find_map(|one| self.maintained_host(one)) {
             // It may have ended before the time that its notice names.
             format!("{host}: maintenance")
         } else if self.is_own() {
-            self.subject.clone()
+            self.episode.subject.clone()
         } else {
             describe::subject_of(alerts.clone())
         };
@@ -110,13 +122,13 @@ impl Group {
 
         EpisodeFacts {
             group: id.clone(),
-            number: self.episode,
-            key: self.period.latest.key,
+            number: self.episode.number,
+            key: self.episode.period.latest.key,
             text,
             alerts: first(names),
             subjects: first(listed.chain(things.iter().map(String::as_str))),
             hosts: hosts.into_iter().take(EpisodeFacts::MAX_LISTED).collect(),
-            severity: severity.or(Some(self.peak_severity)),
+            severity: severity.or(Some(self.episode.peak_severity)),
             is_maintenance: self.is_notice(),
             started_at: self.episode_start(),
             standing: self.standing(),
@@ -135,11 +147,11 @@ impl Group {
         if self.unknown_since().is_some() {
             return Standing::Unknown;
         }
-        if self.open {
+        if self.episode.open {
             return Standing::Firing;
         }
         match self.ending() {
-            _ if self.stale => Standing::NoLongerReported,
+            _ if self.episode.stale => Standing::NoLongerReported,
             Ending::Recovered => Standing::Over,
             Ending::Removed => Standing::Removed,
             Ending::NoLongerReported => Standing::NoLongerReported,

@@ -12,6 +12,8 @@ use crate::decision::DecisionKind;
 use crate::describe;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
+use crate::state::group_parts::MissingAlerts;
+use crate::state::timeline::Timeline;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
@@ -32,7 +34,7 @@ pub(super) struct GroupUpdate<'a, 'c> {
 
 impl GroupUpdate<'_, '_> {
     pub(super) fn run(mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) {
-        let revision_before = group.revision;
+        let revision_before = group.revisions.latest;
         group.expire_mutes(self.context.at);
         let quiet = self.quiet_returns(group, alerts);
         let mut changes = Changes {
@@ -44,8 +46,8 @@ impl GroupUpdate<'_, '_> {
         group.link_successors(self.context.at);
         quiet.mark(group);
         // Only now, because `merge` needs the time of the end to recognise late copies.
-        if group.open {
-            group.closed_at = None;
+        if group.episode.open {
+            group.episode.closed_at = None;
         }
         group.alerts.shrink_to_fit();
         self.record_changes(group, &changes);
@@ -81,7 +83,7 @@ impl GroupUpdate<'_, '_> {
 
     fn quiet_returns(&self, group: &mut Group, alerts: &[&Alert]) -> QuietReturns {
         // Nothing can return to a new group.
-        if !self.holds_returns || group.episode == 0 {
+        if !self.holds_returns || group.episode.number == 0 {
             return QuietReturns::default();
         }
         let lookup = Lookup::new(group);
@@ -104,7 +106,7 @@ impl GroupUpdate<'_, '_> {
         quiet: &QuietReturns,
         is_finished: bool,
     ) -> bool {
-        if group.open {
+        if group.episode.open {
             return false;
         }
         let lookup = Lookup::new(group);
@@ -112,7 +114,8 @@ impl GroupUpdate<'_, '_> {
             .iter()
             .filter(|alert| self.effect(group, &lookup, alert).begins())
             .collect();
-        let still_fires = group.stale && alerts.iter().any(|alert| alert.status == Status::Firing);
+        let still_fires =
+            group.episode.stale && alerts.iter().any(|alert| alert.status == Status::Firing);
         if new.is_empty() && !still_fires {
             return false;
         }
@@ -121,24 +124,25 @@ impl GroupUpdate<'_, '_> {
         let history = &lookup.history;
         let is_held = |alert: &&&Alert| {
             history
-                .returned(alert, group.closed_at, self.context.at)
+                .returned(alert, group.episode.closed_at, self.context.at)
                 .is_some()
         };
-        let all_quiet = !group.stale && new.iter().all(|alert| quiet.contains(alert));
-        let all_held = !group.stale && new.iter().all(|one| quiet.contains(one) || is_held(one));
+        let all_quiet = !group.episode.stale && new.iter().all(|alert| quiet.contains(alert));
+        let all_held =
+            !group.episode.stale && new.iter().all(|one| quiet.contains(one) || is_held(one));
         group.begin_period(self.context.at);
-        group.open = true;
-        group.stale = false;
-        group.last_end = None;
+        group.episode.open = true;
+        group.episode.stale = false;
+        group.episode.last_end = None;
         // An episode also continues if a target was not sent all of it.
-        if group.episode > 0 && (!is_finished || all_held) {
+        if group.episode.number > 0 && (!is_finished || all_held) {
             if !all_quiet {
-                group.reopened_revision = group.revision + 1;
+                group.revisions.reopened = group.revisions.latest + 1;
             }
             // A finished group has forgotten its alerts, and the one that returns may not be the
             // one that the subject names.
             if group.alerts.is_empty() {
-                group.subject.clear();
+                group.episode.subject.clear();
             }
             return false;
         }
@@ -147,21 +151,15 @@ impl GroupUpdate<'_, '_> {
     }
 
     fn begin_episode(&self, group: &mut Group, alerts: &[&Alert]) {
-        group.flapping = false;
         let repeated: BTreeSet<AlertKey> = alerts.iter().map(|alert| alert_key(alert)).collect();
         group.alerts.retain(|alert| repeated.contains(&alert.key));
         group.delivery_states.clear();
-        group.fallbacks.clear();
-        group.timeline.clear();
-        group.dropped_timeline_entries = 0;
-        group.peak_severity = Severity::Info;
-        group.reminded_at = None;
-        group.acknowledgement.since = None;
-        group.suppression = None;
+        group.routing.fallbacks.clear();
+        group.timeline = Timeline::default();
+        group.reminder.due_since = None;
+        group.muting.end_with_episode();
         group.stop_watching();
-        group.subject.clear();
-        group.episode += 1;
-        group.opened_at = self.context.at;
+        group.episode.begin(self.context.at);
     }
 
     /// Updates the group with the alerts of the webhook, and adds what changed to `changes`.
@@ -220,27 +218,30 @@ impl GroupUpdate<'_, '_> {
         let at = self.context.at;
         let webhook = self.received.webhook;
         let dropped = changes.alerts.get(&Change::Dropped).map_or(0, Vec::len);
-        let missing = (webhook.truncated_alerts, dropped as u64);
-        let counts_changed = (group.truncated_alerts, group.dropped_alerts) != missing;
-        (group.truncated_alerts, group.dropped_alerts) = missing;
+        let missing = MissingAlerts {
+            dropped: dropped as u64,
+            truncated: webhook.truncated_alerts,
+        };
+        let counts_changed = group.missing != missing;
+        group.missing = missing;
         merge::mark_absent(group, webhook);
         // Alertmanager sends no alert that is silenced.
         let is_sent = webhook
             .alerts
             .iter()
             .any(|alert| alert.status == Status::Firing);
-        let is_sent_again = is_sent && group.suppression.take().is_some();
+        let is_sent_again = is_sent && group.muting.suppression.take().is_some();
         // A group that a dropped alert has opened again counts as changed once, not with every
         // webhook.
         if changes.alert_state()
             || changes.opened
             || is_sent_again
-            || group.reopened_revision > group.revision
+            || group.revisions.reopened > group.revisions.latest
         {
-            group.record_state_change(at);
+            group.revisions.record_state_change(at);
             changes.add_to_timeline(group, at, self.context.policy.bounds.timeline);
         } else if counts_changed || changes.texts {
-            group.record_change(at);
+            group.revisions.record_change(at);
         }
     }
 
@@ -253,41 +254,36 @@ impl GroupUpdate<'_, '_> {
             .map(|alert| alert.severity)
             .max()
             .unwrap_or_default();
-        group.peak_severity = group.peak_severity.max(severity);
-        if group.subject.is_empty() {
-            group.subject = describe::subject(group);
+        group.episode.peak_severity = group.episode.peak_severity.max(severity);
+        if group.episode.subject.is_empty() {
+            group.episode.subject = describe::subject(group);
             group.note_several_hosts();
         }
-        group.last_webhook_at = self.context.at;
-        if changes.alert_state() || changes.texts || group.sender.is_empty() {
-            group.delivery = self.received.delivery.clone();
+        if changes.alert_state() || changes.texts || group.origin.sender.is_empty() {
+            group.origin.delivery = self.received.delivery.clone();
         }
-        self.received.sender.clone_into(&mut group.sender);
-        group.receiver.clone_from(&webhook.receiver);
-        group.labels.clone_from(&webhook.group_labels);
-        // A webhook that was made from Alertmanager's API has none.
-        if !webhook.external_url.is_empty() {
-            group.external_url.clone_from(&webhook.external_url);
-        }
+        group
+            .origin
+            .record_webhook(self.received.sender, webhook, self.context.at);
     }
 
     /// Closes the group if all its alerts have ended.
     fn close_if_resolved(&mut self, group: &mut Group, changes: &Changes) {
-        if !group.open && !group.stale {
+        if !group.episode.open && !group.episode.stale {
             return;
         }
         let firing = group.firing().count();
-        if firing == 0 && group.truncated_alerts == 0 && !changes.dropped_firing {
+        if firing == 0 && group.missing.truncated == 0 && !changes.dropped_firing {
             // The end counts as a change even if no alert changed, because the last webhook may
             // have been truncated.
             if !changes.alert_state() {
-                group.record_state_change(self.context.at);
+                group.revisions.record_state_change(self.context.at);
             }
             group.close(self.context, self.id);
         } else if self.received.webhook.status == Status::Resolved
             && !group.firing().any(TrackedAlert::is_lost)
         {
-            let but = match group.truncated_alerts {
+            let but = match group.missing.truncated {
                 0 => format!("the end of {firing} alerts was never received"),
                 truncated => format!("the webhook leaves {truncated} alerts out"),
             };
@@ -302,7 +298,10 @@ impl GroupUpdate<'_, '_> {
     fn log_changes(&mut self, group: &Group, changes: Changes, transitions: &Transitions) {
         let log = &mut self.context.log;
         if changes.opened {
-            let reason = format!("episode {} begins: {}", group.episode, group.subject);
+            let reason = format!(
+                "episode {} begins: {}",
+                group.episode.number, group.episode.subject
+            );
             log.record(DecisionKind::Opened, reason).group(self.id);
         }
         if changes.alerts.is_empty() && transitions.is_empty() {

@@ -15,7 +15,7 @@ impl Group {
     /// Remembers whether a message is about several hosts. Its alert names fewer as they return.
     pub(super) fn note_several_hosts(&mut self) {
         let mut down = self.alerts.iter().filter(|one| nodes::is_host_down(one));
-        self.told_of_several_hosts = down.any(|alert| nodes::of(alert).len() > 1);
+        self.episode.notified_of_several_hosts = down.any(|alert| nodes::of(alert).len() > 1);
     }
 }
 
@@ -34,13 +34,19 @@ impl State {
             let until = named.filter_map(|host| away.get(&host).copied()).max();
             // Only a wait that is not over begins, changes or ends.
             let until = until.unwrap_or(context.at).max(context.at);
-            if until != group.end_waits_until.unwrap_or_default().max(context.at) {
+            if until
+                != group
+                    .episode
+                    .end_waits_until
+                    .unwrap_or_default()
+                    .max(context.at)
+            {
                 changes.push((id.clone(), until));
             }
         }
         for (id, until) in changes {
             self.update_group(context.policy, &id, |group| {
-                group.end_waits_until = Some(until);
+                group.episode.end_waits_until = Some(until);
             });
         }
     }
@@ -48,7 +54,7 @@ impl State {
     /// The hosts whose alerts are no longer inhibited, each with the time of its own message.
     fn hosts_without_message(&self) -> BTreeMap<String, Timestamp> {
         let mut away = BTreeMap::new();
-        let open = self.groups.values().filter(|group| group.open);
+        let open = self.groups.values().filter(|group| group.episode.open);
         for alert in open
             .flat_map(Group::firing)
             .filter(|alert| matches!(alert.cause, Cause::Wait(..)) && nodes::is_host_down(alert))

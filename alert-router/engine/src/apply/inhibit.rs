@@ -45,7 +45,7 @@ impl State {
         self.rebuild_inhibitions(context.policy);
         let mut alerts = BTreeSet::new();
         let mut changed_lists = BTreeSet::new();
-        for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
+        for (id, group) in self.groups.iter().filter(|(_, group)| group.episode.open) {
             for firing in group.firing() {
                 let alert = firing.reference(id);
                 match &firing.cause {
@@ -216,8 +216,8 @@ impl State {
         }
         for id in changed_lists {
             self.update_group(context.policy, &id, |group| {
-                if group.open {
-                    group.record_state_change(context.at);
+                if group.episode.open {
+                    group.revisions.record_state_change(context.at);
                 }
             });
         }
@@ -258,7 +258,7 @@ impl State {
                     .is_some_and(|targets| wanted.keys().all(|target| targets.contains_key(target)))
         };
         let held_until = |alert: &AlertRef| {
-            let mut until = self.groups.get(&alert.group)?.maintenance_until;
+            let mut until = self.groups.get(&alert.group)?.muting.maintenance_until;
             if !self.maintenance.is_empty() {
                 until = until.max(self.firing(alert)?.maintenance_until);
             }
@@ -273,7 +273,9 @@ impl State {
                 let ids = self.inhibitions.listed_in(source).into_iter();
                 ids.chain([&source.group])
                     .filter_map(|id| self.groups.get(id))
-                    .any(|group| group.is_quiet(at, context.policy) || group.suppression.is_some())
+                    .any(|group| {
+                        group.is_quiet(at, context.policy) || group.muting.suppression.is_some()
+                    })
             };
             self.inhibitions.is_news_beside(alert, source, is_muted)
         };
@@ -294,7 +296,7 @@ impl State {
         let Some(group) = self.groups.get(&source.group) else {
             return false;
         };
-        let is_recent = context.at.since(group.last_webhook_at) < MAX_WITHOUT_WEBHOOK
+        let is_recent = context.at.since(group.origin.last_webhook_at) < MAX_WITHOUT_WEBHOOK
             || group.is_about_partner();
         if !self.inhibitions.is_absent(source)
             && (is_recent || self.inhibitions.is_in_doubt_under(alert, source))
@@ -308,9 +310,9 @@ impl State {
         let is_watched = |source: &TrackedAlert| {
             source.was_listed
                 || (source.evidence_id().is_some()
-                    && self.watchdogs(context, &group.sender).show_rules())
+                    && self.watchdogs(context, &group.origin.sender).show_rules())
         };
-        group.is_suppressed(context.at) || self.firing(source).is_some_and(is_watched)
+        group.muting.is_suppressed(context.at) || self.firing(source).is_some_and(is_watched)
     }
 
     /// The text of each of these alerts, for the ledger.
@@ -334,7 +336,7 @@ impl Group {
     ) {
         let at = context.at;
         let sent_to_all = self.revision_sent_to_all();
-        let next_revision = self.revision + 1;
+        let next_revision = self.revisions.latest + 1;
         let mut decisions: BTreeMap<Option<&AlertRef>, Vec<AlertKey>> = BTreeMap::new();
         for alert in self.alerts.iter_mut().filter(|alert| alert.firing) {
             let Some(verdict) = sources.get(&alert.key) else {
@@ -351,7 +353,7 @@ impl Group {
             .firing()
             .any(|alert| alert.fired_revision == next_revision)
         {
-            self.record_state_change(at);
+            self.revisions.record_state_change(at);
         }
         for (source, keys) in decisions {
             let decision = match source.and_then(|source| texts.get(source)) {

@@ -31,14 +31,14 @@ pub(super) struct Covered {
 impl Covered {
     fn is_shorter_than_that_of(&self, group: &Group) -> bool {
         let mut alerts = group.firing().zip(&self.of_alerts);
-        self.of_group < group.maintenance_until
+        self.of_group < group.muting.maintenance_until
             || alerts.any(|(alert, until)| *until < alert.maintenance_until)
     }
 }
 
 impl Group {
     pub(super) fn set_maintenance(&mut self, covered: Covered) {
-        self.maintenance_until = covered.of_group;
+        self.muting.maintenance_until = covered.of_group;
         let firing = self.alerts.iter_mut().filter(|alert| alert.firing);
         for (alert, until) in firing.zip(covered.of_alerts) {
             alert.maintenance_until = until;
@@ -73,7 +73,7 @@ impl State {
         };
         context.log.record(DecisionKind::Maintenance, reason);
         let mut changed = Vec::new();
-        for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
+        for (id, group) in self.groups.iter().filter(|(_, group)| group.episode.open) {
             let maintenance = self.maintenance_of(group, context.policy, at);
             let of_alerts = group.firing().map(|alert| &alert.maintenance_until);
             if maintenance.is_shorter_than_that_of(group) {
@@ -89,7 +89,7 @@ impl State {
                     context.log.record(kind, reason).group(id);
                 }
             }
-            if maintenance.of_group != group.maintenance_until
+            if maintenance.of_group != group.muting.maintenance_until
                 || of_alerts.ne(&maintenance.of_alerts)
             {
                 changed.push((id.clone(), maintenance));
@@ -149,7 +149,7 @@ impl State {
 
         let of_all = with_unnamed.into_iter().min().flatten();
         Covered {
-            of_group: or_ended(of_all, group.maintenance_until),
+            of_group: or_ended(of_all, group.muting.maintenance_until),
             of_alerts,
         }
     }

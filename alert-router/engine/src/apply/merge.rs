@@ -49,7 +49,7 @@ impl Merge {
         match effect {
             Effect::Known(_) | Effect::Outdated | Effect::BeforeStart => {}
             Effect::Refire(index) => {
-                let revision = group.revision + 1;
+                let revision = group.revisions.latest + 1;
                 let known = &mut group.alerts[index];
                 let history = &self.lookup.history;
                 let returned = history.returned(alert, Some(known.changed_at), self.at);
@@ -58,7 +58,7 @@ impl Merge {
                 self.record_if_unknown(alert);
             }
             Effect::NewSubject(index) => {
-                let revision = group.revision + 1;
+                let revision = group.revisions.latest + 1;
                 let known = &mut group.alerts[index];
                 let returned = self.lookup.history.returned(alert, None, self.at);
                 known.fire_again(self.at, revision, returned, self.sent_to_all);
@@ -102,12 +102,12 @@ impl Merge {
             !replaced
         });
         firings.push(group.alerts.len());
-        let mut new = TrackedAlert::new(alert, self.at, group.revision + 1);
+        let mut new = TrackedAlert::new(alert, self.at, group.revisions.latest + 1);
         new.announced_before = self.lookup.history.has_fired(&key);
         new.returned = self
             .lookup
             .history
-            .returned(alert, group.closed_at, self.at);
+            .returned(alert, group.episode.closed_at, self.at);
         group.alerts.push(new);
         self.new.insert(key);
         self.record_if_unknown(alert);

@@ -180,7 +180,7 @@ impl State {
             };
             self.senders.entry(sender.clone()).or_insert_with(new);
         }
-        for group in self.groups.values_mut().filter(|group| group.open) {
+        for group in self.groups.values_mut().filter(|group| group.episode.open) {
             let labels: Vec<Labels> = group
                 .firing()
                 .map(|alert| alert.labels.to_labels())
@@ -189,7 +189,7 @@ impl State {
         }
         self.rebuild_index(policy);
         // The quiet hours may be others now.
-        let open = self.groups.iter().filter(|(_, group)| group.open);
+        let open = self.groups.iter().filter(|(_, group)| group.episode.open);
         self.recorded.changed.extend(open.map(|(id, _)| id.clone()));
         self.review_inhibitions(context);
         self.forget_other_partners(context);
@@ -201,8 +201,7 @@ impl Group {
     /// Adds the targets to which alerts with these labels are routed. A target stays until the
     /// episode ends.
     fn add_targets<'a>(&mut self, alert_labels: impl Iterator<Item = &'a Labels>, policy: &Policy) {
-        self.reminder_interval = None;
-        self.quiet_hours = None;
+        self.routing.forget_times();
         for labels in alert_labels {
             let routes = if self.is_own() {
                 vec![own_alerts::route(labels, policy)]
@@ -210,19 +209,14 @@ impl Group {
                 policy.matching_routes(labels)
             };
             for route in routes {
-                self.reminder_interval = self
-                    .reminder_interval
-                    .into_iter()
-                    .chain(route.reminder)
-                    .min();
-                self.quiet_hours = self.quiet_hours.or(route.quiet_hours);
+                self.routing.add_times(&route);
                 for target in route
                     .targets
                     .iter()
                     .filter(|target| policy.targets.contains_key(target))
                 {
                     self.delivery_states.entry(target.clone()).or_default();
-                    self.fallbacks.remove(target);
+                    self.routing.fallbacks.remove(target);
                 }
                 if let Some(fallback) = &route.fallback {
                     self.add_fallback(fallback, policy);
@@ -240,7 +234,9 @@ impl Group {
         {
             if !self.delivery_states.contains_key(target) {
                 self.delivery_states.entry(target.clone()).or_default();
-                self.fallbacks.insert(target.clone(), fallback.after);
+                self.routing
+                    .fallbacks
+                    .insert(target.clone(), fallback.after);
             }
         }
     }

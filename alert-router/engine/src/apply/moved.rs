@@ -33,7 +33,7 @@ struct Movable<'a>(BTreeMap<Identity, Vec<Known<'a>>>);
 impl<'a> Movable<'a> {
     fn new(groups: impl Iterator<Item = (&'a GroupId, &'a Group)>) -> Self {
         let mut all: BTreeMap<Identity, Vec<Known<'a>>> = BTreeMap::new();
-        for (id, group) in groups.filter(|(_, group)| group.open) {
+        for (id, group) in groups.filter(|(_, group)| group.episode.open) {
             for alert in group.firing().filter(|alert| alert.evidence_id().is_none()) {
                 if let Some(identity) = Identity::if_movable(&alert.labels) {
                     all.entry(identity)
@@ -68,7 +68,7 @@ impl Known<'_> {
 
     /// Whether Alertmanager no longer sends it. It does not report the end of a silenced copy.
     fn is_unsent(&self) -> bool {
-        self.alert.is_lost() || self.alert.absent || self.group.suppression.is_some()
+        self.alert.is_lost() || self.alert.absent || self.group.muting.suppression.is_some()
     }
 
     /// Whether a new copy may fire beside it. One pod with two addresses probes two things, and two

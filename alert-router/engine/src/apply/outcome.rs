@@ -44,7 +44,7 @@ impl State {
                 .groups
                 .get(&notified.group)
                 .map_or(notified.revision, |group| {
-                    notified.revision.min(group.revision)
+                    notified.revision.min(group.revisions.latest)
                 });
         }
         record_for_groups(
@@ -145,7 +145,7 @@ impl State {
     ) {
         for notified in &notification.groups {
             self.update_group(policy, &notified.group, |group| {
-                if group.episode == notified.episode {
+                if group.episode.number == notified.episode {
                     update(group, notified);
                 }
             });
@@ -187,11 +187,11 @@ impl State {
                 group.watch(notification, notified, id);
             }
             group.record_delivery(context.at, notification, notified, message.clone());
-            if notification.announces() && group.open {
+            if notification.announces() && group.episode.open {
                 group.note_several_hosts();
             }
             if is_heard {
-                group.heard_revision = group.heard_revision.max(notified.revision);
+                group.revisions.heard = group.revisions.heard.max(notified.revision);
             }
         });
         if recovered {
@@ -428,7 +428,7 @@ impl Group {
             .iter()
             .filter(|(name, _)| policy.is_audible(name));
         if !heard.any(|(_, delivery)| delivery.announced_revision >= refused.revision) {
-            self.fallbacks.clear();
+            self.routing.fallbacks.clear();
         }
     }
 
@@ -441,9 +441,9 @@ impl Group {
         notified: &NotifiedGroup,
         message: Option<MainMessage>,
     ) {
-        let open = self.open;
-        let peak_severity = self.peak_severity;
-        let shows_end = !open && notified.revision >= self.state_revision;
+        let open = self.episode.open;
+        let peak_severity = self.episode.peak_severity;
+        let shows_end = !open && notified.revision >= self.revisions.state;
         let delivery = self.delivery_state_mut(&notification.attempt.target);
         delivery.failures = Failures::default();
         delivery.shows_unknown = notified.unknown;

@@ -206,12 +206,12 @@ impl State {
         policy: &'a Policy,
     ) -> impl Iterator<Item = (&'a GroupId, Timestamp)> {
         self.own_groups()
-            .filter(|(_, group)| group.open && group.severity() == Severity::Critical)
+            .filter(|(_, group)| group.episode.open && group.severity() == Severity::Critical)
             .map(|(id, group)| {
                 let reminder = group
                     .next_reminder_at(policy)
-                    .filter(|due| *due > group.last_webhook_at);
-                let latest = group.last_webhook_at.after(REPEAT);
+                    .filter(|due| *due > group.origin.last_webhook_at);
+                let latest = group.origin.last_webhook_at.after(REPEAT);
                 (id, reminder.map_or(latest, |due| due.min(latest)))
             })
     }
@@ -223,7 +223,7 @@ impl State {
             .filter(|(_, due)| *due <= context.at);
         for id in due.map(|(id, _)| id.clone()).collect::<Vec<GroupId>>() {
             self.update_group(context.policy, &id, |group| {
-                group.last_webhook_at = context.at;
+                group.origin.last_webhook_at = context.at;
                 group.remind_if_due(context, &id, "it still fires");
             });
             if let Some(sender) = self
@@ -400,7 +400,7 @@ impl State {
     /// The open group that reports this target.
     fn target_alert(&self, target: &TargetName) -> Option<GroupId> {
         let (id, group) = self.own_group(&format!("{TARGET}{target}"))?;
-        group.open.then(|| id.clone())
+        group.episode.open.then(|| id.clone())
     }
 
     /// After a start or a reload, ends the alerts about targets that no attempt could end. That is

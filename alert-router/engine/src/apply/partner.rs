@@ -42,7 +42,7 @@ impl State {
     /// When the alert about the partner has last ended.
     pub(super) fn partner_back_at(&self, policy: &Policy) -> Option<Timestamp> {
         let (_, group) = self.own_group(&about(&policy.partner.as_ref()?.name))?;
-        group.closed_at
+        group.episode.closed_at
     }
 
     /// The partner answers.
@@ -155,9 +155,9 @@ impl State {
     /// The news about groups that are still as they were when they were compared.
     fn unchanged<'a, T>(&self, news: &'a [(GroupAt, T)]) -> Vec<&'a (GroupAt, T)> {
         let is_same = |at: &GroupAt| {
-            self.groups
-                .get(&at.id)
-                .is_some_and(|group| (group.episode, group.revision) == (at.episode, at.revision))
+            self.groups.get(&at.id).is_some_and(|group| {
+                (group.episode.number, group.revisions.latest) == (at.episode, at.revision)
+            })
         };
         news.iter().filter(|(at, _)| is_same(at)).collect()
     }
@@ -173,7 +173,7 @@ impl State {
             has_changed = group.acknowledged_at().is_some() != theirs.since.is_some();
             let newest = group.firing().map(|alert| alert.changed_at).max();
             let since = theirs.since.map(|since| since.max(newest.unwrap_or(since)));
-            group.acknowledgement = Acknowledgement { since, ..theirs };
+            group.muting.acknowledgement = Acknowledgement { since, ..theirs };
         });
         if has_changed {
             self.record_acknowledgement(context, id, theirs.since);
@@ -215,15 +215,18 @@ impl Group {
             .record(DecisionKind::Delivered, reason)
             .group(&at.id)
             .target(target)
-            .rang(self.episode, matches!(what, What::Announcement { .. }))
+            .rang(
+                self.episode.number,
+                matches!(what, What::Announcement { .. }),
+            )
             .alerts(alerts);
         let can_edit = context
             .policy
             .targets
             .get(target)
             .is_some_and(|target| target.can.edit);
-        let open = self.open;
-        let peak_severity = self.peak_severity;
+        let open = self.episode.open;
+        let peak_severity = self.episode.peak_severity;
         let unknown = self.unknown_since().is_some();
         let delivery = self.delivery_state_mut(target);
         delivery.failures = Failures::default();
@@ -242,9 +245,9 @@ impl Group {
                 delivery.end_sent = false;
                 delivery.sent_severity = delivery.sent_severity.max(Some(severity));
                 delivery.sent_at = delivery.sent_at.max(*sent_at);
-                self.heard_revision = self.heard_revision.max(at.revision);
+                self.revisions.heard = self.revisions.heard.max(at.revision);
                 if is_outdated && can_edit && sent_revision == 0 {
-                    self.record_state_change(context.at);
+                    self.revisions.record_state_change(context.at);
                 }
             }
             What::Message => {}

@@ -109,7 +109,7 @@ impl State {
         let id = self.update_message(context, &new.message, |message| {
             message.acknowledged.extend(&new.seen);
         })?;
-        let group = self.groups.get(&id).filter(|group| group.open)?;
+        let group = self.groups.get(&id).filter(|group| group.episode.open)?;
         if !group.is_acknowledged_by_reactions() {
             let effect = "reminders go on for the other alerts. React to their message too";
             self.record_step(context, &id, DecisionKind::Acknowledged, effect.to_owned());
@@ -134,7 +134,7 @@ impl State {
         self.update_message(context, message, |message| message.mute = Some(mute));
         let group = self.groups.get(&id)?;
         let until = day_and_time(until, context.at, &context.policy.zone);
-        let effect = if group.open && group.muted_until().is_none() {
+        let effect = if group.episode.open && group.muted_until().is_none() {
             format!("some alerts are muted until {until}. The others are not")
         } else {
             format!("muted until it is fixed, or until {until}")
@@ -170,7 +170,7 @@ impl State {
     }
 
     fn record_mute(&mut self, context: &mut Context<'_>, id: &GroupId, text: String) {
-        if self.groups.get(id).is_some_and(|group| group.open) {
+        if self.groups.get(id).is_some_and(|group| group.episode.open) {
             return self.record_step(context, id, DecisionKind::Suppressed, text);
         }
         // A finished group has forgotten its alerts, so its message cannot be made again.
@@ -238,7 +238,7 @@ impl Group {
                 news.into_iter().map(TrackedAlert::firing_id).collect()
             }
             // A 🔕 on the message about an end covers the returns.
-            _ if !self.open => self.alerts.iter().map(TrackedAlert::firing_id).collect(),
+            _ if !self.episode.open => self.alerts.iter().map(TrackedAlert::firing_id).collect(),
             _ => self.firings_at(notified.revision),
         };
         let message = WatchedMessage {

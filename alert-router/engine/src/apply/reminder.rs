@@ -10,7 +10,7 @@ use crate::hold;
 use crate::hold::rules::{self, ACKNOWLEDGED};
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
-use crate::state::group::Refused;
+use crate::state::group_parts::Refused;
 use crate::state::{Group, TrackedAlert};
 use crate::text::duration;
 use crate::time::Timestamp;
@@ -30,7 +30,8 @@ impl Group {
     ) {
         let at = context.at;
         let policy = context.policy;
-        self.acknowledgement
+        self.muting
+            .acknowledgement
             .since
             .take_if(|since| at.since(*since) >= ACKNOWLEDGED);
         self.expire_mutes(at);
@@ -42,7 +43,10 @@ impl Group {
             .any(|alert| !alert.absent && (self.is_own() || !is_dropped(alert)));
         let severity = self.severity();
         // A reminder is for a fault that needs a person, and that nobody has muted or taken on.
-        if !self.open || !still_reported || severity == Severity::Info || self.is_quiet(at, policy)
+        if !self.episode.open
+            || !still_reported
+            || severity == Severity::Info
+            || self.is_quiet(at, policy)
         {
             return;
         }
@@ -51,7 +55,8 @@ impl Group {
         };
         let interval = self.interval(policy);
         let elapsed = at.since(last_message);
-        let is_quiet = severity < Severity::Critical && self.quiet_until(at, policy).is_some();
+        let is_quiet =
+            severity < Severity::Critical && self.routing.quiet_until(at, policy).is_some();
         if elapsed < interval - interval / 10 || is_quiet {
             return;
         }
@@ -82,21 +87,23 @@ impl Group {
         let deliveries = self
             .delivery_states
             .values()
-            .filter(|delivery| delivery.episode == self.episode);
+            .filter(|delivery| delivery.episode == self.episode.number);
         deliveries
             .filter_map(|delivery| delivery.sent_at)
-            .chain(self.reminded_at)
+            .chain(self.reminder.due_since)
             .max()
     }
 
     fn interval(&self, policy: &Policy) -> Duration {
-        self.reminder_interval
+        self.routing
+            .reminder_interval
             .unwrap_or_else(|| policy.reminders.interval(self.severity()))
     }
 
     fn remind(&mut self, at: Timestamp) {
-        self.record_change(at);
-        (self.reminder_revision, self.reminded_at) = (self.revision, Some(at));
+        self.revisions.record_change(at);
+        self.reminder.revision = self.revisions.latest;
+        self.reminder.due_since = Some(at);
     }
 
     /// A message was refused for good. If it was about a critical alert, that is reviewed at
@@ -106,7 +113,7 @@ impl Group {
             .uninhibited()
             .filter(|alert| alert.severity == Severity::Critical);
         if let Some(revision) = critical.map(|alert| alert.fired_revision).max() {
-            self.refused = Some(Refused { revision, retry_at });
+            self.reminder.refused = Some(Refused { revision, retry_at });
             self.review_at = self.review_at.into_iter().chain([retry_at]).min();
         }
     }
@@ -114,21 +121,23 @@ impl Group {
     /// Makes a reminder due if no target has accepted what one refused.
     pub(super) fn remind_if_refused(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let Some(refused) = self
+            .reminder
             .refused
             .take_if(|refused| refused.retry_at <= context.at)
         else {
             return;
         };
         let is_unheard =
-            self.heard_revision < refused.revision && !self.is_quiet(context.at, context.policy);
-        if !self.open || self.severity() < Severity::Critical || !is_unheard {
+            self.revisions.heard < refused.revision && !self.is_quiet(context.at, context.policy);
+        if !self.episode.open || self.severity() < Severity::Critical || !is_unheard {
             return;
         }
         if let Some(Suppression::Silenced(until)) = self
+            .muting
             .suppression
             .filter(|suppression| suppression.lasts(context.at))
         {
-            self.refused = Some(Refused {
+            self.reminder.refused = Some(Refused {
                 retry_at: until,
                 ..refused
             });

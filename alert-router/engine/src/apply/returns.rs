@@ -33,7 +33,7 @@ impl QuietReturns {
         beginning: &[(&Alert, Effect)],
     ) -> Self {
         let at = context.at;
-        let interval = group.warning_interval(context.policy);
+        let interval = group.routing.warning_interval(context.policy);
         let last_message_at = group.last_message_at();
         let mut found = BTreeMap::new();
         for (alert, effect) in beginning {
@@ -67,7 +67,7 @@ impl QuietReturns {
     /// Marks them in the group, once the webhook is merged.
     pub(super) fn mark(&self, group: &mut Group) {
         // Its message then counts the returns.
-        group.flapping |= !self.0.is_empty();
+        group.episode.flapping |= !self.0.is_empty();
         for alert in &mut group.alerts {
             let Some(returned) = self.0.get(&alert.key) else {
                 continue;

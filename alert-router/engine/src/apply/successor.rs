@@ -20,7 +20,7 @@ const MAX_COMPARED: usize = 16;
 impl Group {
     /// Lets each warning that begins at the next revision continue the alert whose place it takes.
     pub(super) fn link_successors(&mut self, at: Timestamp) {
-        let revision = self.revision;
+        let revision = self.revisions.latest;
         let is_new = |alert: &TrackedAlert| {
             alert.firing && alert.severity == Severity::Warning && alert.fired_revision > revision
         };

@@ -41,13 +41,13 @@ impl State {
         group.record_muted_ends();
         let unsent = self.unsent_targets(&id, &group, policy);
         let finished = self.index.add(&id, &group, &unsent);
-        if finished && !group.stale {
-            group.last_end = group.end();
+        if finished && !group.episode.stale {
+            group.episode.last_end = group.end();
             group.alerts = Vec::new();
-            group.timeline = Vec::new();
+            group.timeline.entries = Vec::new();
             // Nothing is sent any more to a target that got nothing, such as one that was sent the
             // alert that explains these.
-            let episode = group.episode;
+            let episode = group.episode.number;
             group
                 .delivery_states
                 .retain(|_, delivery| delivery.episode == episode && delivery.sent_revision > 0);
@@ -92,7 +92,7 @@ impl State {
                 return Some(pending.ready_at);
             }
             let is_same = |notified: &NotifiedGroup| {
-                notified.group == *id && notified.episode == group.episode
+                notified.group == *id && notified.episode == group.episode.number
             };
             // The group must keep its alerts until the outcome of the attempt is known.
             if target_state.in_flight.as_ref()?.groups.iter().any(is_same) {

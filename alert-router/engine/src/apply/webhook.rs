@@ -126,7 +126,7 @@ impl State {
             Vec::new()
         };
         // Only a complete webhook closes a group whose last one has left alerts out.
-        let is_cut = |group: &Group| group.truncated_alerts > 0;
+        let is_cut = |group: &Group| group.missing.truncated > 0;
         if self.behaviour.knows_unknown()
             && readings.is_empty()
             && !self.groups.get(id).is_some_and(is_cut)
@@ -202,9 +202,13 @@ impl State {
         let mut group = self.take_out(id).unwrap_or_default();
         let at = context.at;
         // A group that was not open has no alert that inhibits others.
-        let revision_before = if group.open { group.revision } else { 0 };
+        let revision_before = if group.episode.open {
+            group.revisions.latest
+        } else {
+            0
+        };
         let unknown_before = group.unknown().count();
-        let held_before = group.maintenance_until;
+        let held_before = group.muting.maintenance_until;
         GroupUpdate {
             context,
             received,
@@ -222,14 +226,14 @@ impl State {
         if self.behaviour.knows_unknown() {
             self.record_ends(&group, &ended.iter().collect(), false);
         }
-        if group.open {
+        if group.episode.open {
             let maintenance = self.maintenance_of(&group, context.policy, at);
             group.set_maintenance(maintenance);
         }
         let needs_review =
             group.review_at.is_some() || group.firing().any(|alert| alert.doubt().is_some());
         let unknown = group.unknown().count();
-        let held = group.maintenance_until;
+        let held = group.muting.maintenance_until;
         self.put_back(context.policy, id.clone(), group);
         self.update_inhibitions(context, [id], revision_before);
         if held > held_before {
@@ -301,7 +305,7 @@ impl State {
         let id = group_id(sender, webhook);
         let by_key = self.group_or_alias(&id);
         if let Some((id, group)) = by_key
-            && group.open
+            && group.episode.open
         {
             return Some(id.clone());
         }
@@ -318,7 +322,7 @@ impl State {
         let is_same = |id: &&GroupId| {
             self.groups
                 .get(id)
-                .is_some_and(|group| group.open && has_common_alert(group))
+                .is_some_and(|group| group.episode.open && has_common_alert(group))
         };
         let open = same_labels.take(MAX_COMPARED).find(is_same);
         open.or(by_key.map(|(id, _)| id)).cloned()

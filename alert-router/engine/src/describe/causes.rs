@@ -24,7 +24,7 @@ impl<'a> Causes<'a> {
             by_sender: BTreeMap::new(),
             by_host: BTreeMap::new(),
         };
-        for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
+        for (id, group) in state.groups.iter().filter(|(_, group)| group.episode.open) {
             for alert in group.firing().filter(|alert| !alert.is_unknown()) {
                 causes.add(id, group, alert);
             }
@@ -45,7 +45,7 @@ impl<'a> Causes<'a> {
         {
             let known = self
                 .by_host
-                .entry((&group.sender, host))
+                .entry((&group.origin.sender, host))
                 .or_insert((rank, id));
             *known = (*known).min((rank, id));
         }
@@ -54,7 +54,7 @@ impl<'a> Causes<'a> {
     /// The group that explains why the alerts of another one are unknown.
     pub(crate) fn of(&self, id: &GroupId, group: &Group) -> Option<&'a GroupId> {
         // The alerts of a stale group need no cause any more.
-        if !group.open || group.unknown().next().is_none() {
+        if !group.episode.open || group.unknown().next().is_none() {
             return None;
         }
         self.find(id, group, group.unknown())
@@ -74,10 +74,10 @@ impl<'a> Causes<'a> {
         let of_host = |alert: &TrackedAlert| {
             let host = affected_object::host(&alert.labels)?;
             self.by_host
-                .get(&(group.sender.as_str(), host))
+                .get(&(group.origin.sender.as_str(), host))
                 .map(|(_, cause)| *cause)
         };
-        let of_sender = self.by_sender.get(group.sender.as_str()).copied();
+        let of_sender = self.by_sender.get(group.origin.sender.as_str()).copied();
         of_sender
             .or_else(|| alerts.find_map(of_host))
             .filter(|cause| *cause != id)
@@ -87,5 +87,5 @@ impl<'a> Causes<'a> {
 /// Whether a group may be the cause of others.
 pub(crate) fn may_be_cause(group: &Group) -> bool {
     let is_cause = |alert: &TrackedAlert| explains_no_data(&alert.labels).is_some();
-    group.open && (group.is_own() || group.firing().any(is_cause))
+    group.episode.open && (group.is_own() || group.firing().any(is_cause))
 }

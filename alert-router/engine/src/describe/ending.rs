@@ -25,16 +25,16 @@ impl Group {
             .filter(counts)
             .map(TrackedAlert::ending)
             .max()
-            .or(self.last_end.map(|end| end.ending))
+            .or(self.episode.last_end.map(|end| end.ending))
             .unwrap_or_default()
     }
 
     /// How and when the episode ended, if it has.
     pub(crate) fn end(&self) -> Option<End> {
-        if self.open || self.stale {
+        if self.episode.open || self.episode.stale {
             return None;
         }
-        self.last_end.or_else(|| {
+        self.episode.last_end.or_else(|| {
             let (ending, at) = (self.ending(), self.ended_at()?);
             Some(End { ending, at })
         })
@@ -42,6 +42,9 @@ impl Group {
 
     /// Whether the episode is over, and fresh data showed health.
     pub(crate) fn has_recovered(&self) -> bool {
-        !self.open && !self.stale && !self.is_notice() && self.ending() == Ending::Recovered
+        !self.episode.open
+            && !self.episode.stale
+            && !self.is_notice()
+            && self.ending() == Ending::Recovered
     }
 }

@@ -116,7 +116,7 @@ pub(crate) fn relevant_alerts(group: &Group) -> Vec<&TrackedAlert> {
     let is_unknown = group.unknown_since().is_some();
     let firing: Vec<&TrackedAlert> = group
         .firing()
-        .filter(|alert| !group.open || alert.is_unknown() == is_unknown)
+        .filter(|alert| !group.episode.open || alert.is_unknown() == is_unknown)
         .collect();
     let alerts = if firing.is_empty() {
         group.alerts.iter().collect()

@@ -55,7 +55,7 @@ pub(crate) fn of_return(alert: &TrackedAlert, group: &Group, policy: &Policy) ->
         Returned::Flapping => alert.changed_at.after(STABLE_FOR),
         // It rings as often as a warning that lasts.
         Returned::Often(last_message_at) => last_message_at
-            .after(group.warning_interval(policy))
+            .after(group.routing.warning_interval(policy))
             .min(alert.changed_at.after(STAYS)),
         // It is no news, so no message waits for it.
         Returned::Muted => return None,
@@ -111,14 +111,17 @@ pub(crate) fn of_sound(
     due_at: Timestamp,
     policy: &Policy,
 ) -> Option<Hold> {
-    let maintenance = of_maintenance(group.maintenance_until.max(maintenance_until), due_at);
+    let maintenance = of_maintenance(
+        group.muting.maintenance_until.max(maintenance_until),
+        due_at,
+    );
     if severity == Severity::Critical {
         return maintenance;
     }
 
     // The maintenance may end within the quiet hours.
     let free_at = maintenance.as_ref().map_or(due_at, |hold| hold.until);
-    let quiet_until = group.quiet_until(free_at, policy);
+    let quiet_until = group.routing.quiet_until(free_at, policy);
     maintenance.max(quiet_until.map(|until| Hold::new(Reason::QuietHours, until)))
 }
 
@@ -153,8 +156,10 @@ pub(crate) fn of_mute(alert: &TrackedAlert, group: &Group) -> Option<Hold> {
 
 /// Alertmanager repeats no alert that it suppresses, and without that there is no reminder.
 pub(crate) fn of_alertmanager(group: &Group, at: Timestamp) -> Option<Hold> {
-    Some(match group.suppression.filter(|one| one.lasts(at))? {
-        Suppression::Silenced(until) => Hold::new(Reason::Silenced, until),
-        Suppression::Inhibited => Hold::new(Reason::InhibitedInAlertmanager, NO_END),
-    })
+    Some(
+        match group.muting.suppression.filter(|one| one.lasts(at))? {
+            Suppression::Silenced(until) => Hold::new(Reason::Silenced, until),
+            Suppression::Inhibited => Hold::new(Reason::InhibitedInAlertmanager, NO_END),
+        },
+    )
 }

@@ -34,7 +34,9 @@ pub(super) struct Budget<'a> {
 
 impl<'a> Budget<'a> {
     pub(super) fn new(state: &'a State, policy: &Policy, sender: &str, head: &Webhook) -> Self {
-        let group = state.group_by_key(sender, head).filter(|group| group.open);
+        let group = state
+            .group_by_key(sender, head)
+            .filter(|group| group.episode.open);
 
         let mut reserve = BTreeMap::new();
         for group in state.groups.values() {

@@ -185,7 +185,7 @@ impl<'a> Known<'a> {
             alerts: alerts
                 .map(|alert| (alert.key.fingerprint.as_str(), alert))
                 .collect(),
-            awaits_an_end: groups.iter().any(|group| group.truncated_alerts > 0),
+            awaits_an_end: groups.iter().any(|group| group.missing.truncated > 0),
         }
     }
 

@@ -140,7 +140,7 @@ pub(crate) fn state(bytes: &[u8]) -> Result<State, Error> {
     for (id, OldGroup(mut group)) in old.groups {
         // The group keeps its id, by which the ledger knows it.
         if let Some((_, current)) = own_ids(&group).filter(|(old, _)| *old == id) {
-            OWN_SENDER.clone_into(&mut group.sender);
+            OWN_SENDER.clone_into(&mut group.origin.sender);
             state.aliases.insert(current, id.clone());
         }
         state.groups.insert(id, group);
@@ -227,15 +227,15 @@ impl TryFrom<Value> for OldGroup {
         for alert in group
             .alerts
             .iter_mut()
-            .filter(|alert| !group.open && alert.ended_at.is_none())
+            .filter(|alert| !group.episode.open && alert.ended_at.is_none())
         {
             alert.firing = true;
-            group.stale = true;
+            group.episode.stale = true;
         }
         let keys: Vec<_> = group.alerts.iter().map(|alert| alert.key.clone()).collect();
         let firings = Vec::from_iter(keys.into_iter().map(|key| (key, Subject::default())));
-        group.record_firings(&firings, group.opened_at, firings.len());
-        group.flapping = false;
+        group.record_firings(&firings, group.episode.opened_at, firings.len());
+        group.episode.flapping = false;
         Ok(OldGroup(group))
     }
 }

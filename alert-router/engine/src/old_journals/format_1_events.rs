@@ -115,7 +115,7 @@ impl State {
                 }
             }
             if let Some(group) = self.groups.get(&notified.group) {
-                notified.episode = group.episode;
+                notified.episode = group.episode.number;
             }
         }
     }

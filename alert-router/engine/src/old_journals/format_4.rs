@@ -64,18 +64,18 @@ pub(crate) fn complete(state: &mut State, bytes: &[u8], policy: &Policy) -> serd
     let started_at = state.started_at;
 
     for (group, old) in state.groups.values_mut().zip(old.groups.into_values()) {
-        group.acknowledgement = Acknowledgement {
+        group.muting.acknowledgement = Acknowledgement {
             version: old.acknowledgement_version,
             since: old.acknowledged_at,
         };
-        if group.alerts.is_empty() && !group.open {
-            let without_partner = old.last_ending.zip(group.closed_at);
-            group.last_end = old
+        if group.alerts.is_empty() && !group.episode.open {
+            let without_partner = old.last_ending.zip(group.episode.closed_at);
+            group.episode.last_end = old
                 .end
                 .or(without_partner.map(|(ending, at)| End { ending, at }));
         }
 
-        let interval = group.warning_interval(policy);
+        let interval = group.routing.warning_interval(policy);
         let is_own = group.is_own();
         for (alert, old) in group.alerts.iter_mut().zip(old.alerts) {
             alert.returned = returned(alert, &old, interval);

@@ -9,7 +9,7 @@ impl State {
     pub(crate) fn date_old_returns(&mut self) {
         for group in self.groups.values_mut() {
             if let Some(start) = start_of_return(group) {
-                group.period.date_if_undated(start);
+                group.episode.period.date_if_undated(start);
             }
         }
     }
@@ -19,7 +19,7 @@ fn start_of_return(group: &Group) -> Option<Timestamp> {
     // A return without a message leaves no mark in the group.
     let is_quiet = group.firing().all(TrackedAlert::is_quiet_return);
     let returned = group.firing().filter(|alert| {
-        !alert.has_new_subject && (is_quiet || alert.fired_revision == group.reopened_revision)
+        !alert.has_new_subject && (is_quiet || alert.fired_revision == group.revisions.reopened)
     });
 
     let starts = returned.map(|alert| {

@@ -18,8 +18,8 @@ use crate::time::Timestamp;
 pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Option<PartnerNews> {
     let at = |id: &GroupId, group: &Group| GroupAt {
         id: id.clone(),
-        episode: group.episode,
-        revision: group.revision,
+        episode: group.episode.number,
+        revision: group.revisions.latest,
     };
     let orders = view
         .knowledge
@@ -32,7 +32,7 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
         ..PartnerNews::default()
     };
     news.maintenance.sort_by_key(|(_, order)| order.version);
-    let may_learn = |group: &Group| group.open || !group.watched.is_empty();
+    let may_learn = |group: &Group| group.episode.open || !group.watched.is_empty();
     for (id, group) in state.groups.iter().filter(|(_, group)| may_learn(group)) {
         for known in view.groups(id, group) {
             news.watched.extend(
@@ -41,7 +41,7 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
                     .map(|found| (id.clone(), found)),
             );
             // Only a 🔕 outlasts an episode.
-            if !group.open {
+            if !group.episode.open {
                 continue;
             }
             news.acknowledged
@@ -71,7 +71,7 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
 fn acknowledgement(group: &Group, known: &KnownGroup) -> Option<Acknowledgement> {
     let theirs = known
         .acknowledgement
-        .filter(|theirs| theirs.version > group.acknowledgement.version)?;
+        .filter(|theirs| theirs.version > group.muting.acknowledgement.version)?;
     let was_seen = group.firing().all(|alert| {
         let began_before = theirs.since.is_none_or(|since| alert.started_at() <= since);
         // A disk that the partner has found first would end it here, so it waits for that disk.
@@ -138,8 +138,7 @@ fn with_own_starts(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
 /// The end that this router has missed. Alertmanager sends it again, unless it was restarted
 /// meanwhile. The router's own alerts end when each router sees that.
 fn end(state: &State, group: &Group, known: &KnownGroup) -> Option<End> {
-    let is_complete =
-        group.firing().next().is_some() && group.truncated_alerts == 0 && group.dropped_alerts == 0;
+    let is_complete = group.firing().next().is_some() && group.missing.count() == 0;
     // The end closes the whole group, so every alert of it must be known here.
     if !is_complete || group.is_own() {
         return None;

@@ -113,13 +113,18 @@ pub(super) struct KnownDelivery {
 /// Alertmanager's API.
 pub(super) fn group_key(id: &GroupId, group: &Group) -> String {
     let labels = group
+        .origin
         .labels
         .iter()
         .flat_map(|(name, value)| [name.as_str(), value.as_str()]);
-    if group.labels.is_empty() {
+    if group.origin.labels.is_empty() {
         id.0.clone()
     } else {
-        hash([&*group.sender, &group.receiver].into_iter().chain(labels))
+        hash(
+            [&*group.origin.sender, &group.origin.receiver]
+                .into_iter()
+                .chain(labels),
+        )
     }
 }
 
@@ -183,16 +188,21 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
                     .map(|alert| (alert.firing_id().0, alert.subject()))
                     .collect(),
                 // A group that is open again may still have the end of its last episode.
-                closed_at: if group.open { None } else { group.closed_at },
+                closed_at: if group.episode.open {
+                    None
+                } else {
+                    group.episode.closed_at
+                },
                 end: group.end(),
                 acknowledgement: acknowledgement(group),
                 watched: group.watched.clone(),
                 watched_firings: if group.watched.is_empty() {
                     Firings::new()
                 } else {
-                    group.firings_at(group.revision)
+                    group.firings_at(group.revisions.latest)
                 },
-                sees_fault: group.open && group.firing().any(|alert| alert.doubt().is_none()),
+                sees_fault: group.episode.open
+                    && group.firing().any(|alert| alert.doubt().is_none()),
                 targets: targets.collect(),
             });
     }
@@ -205,7 +215,7 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
 
 /// What a person last said about working on a group; `None` if nobody has said anything.
 fn acknowledgement(group: &Group) -> Option<Acknowledgement> {
-    let version = group.acknowledgement.version;
+    let version = group.muting.acknowledgement.version;
     if version <= 0 {
         return None;
     }

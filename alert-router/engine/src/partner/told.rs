@@ -78,7 +78,7 @@ pub(super) fn has_ended(known: &KnownGroup, group: &Group, alert: &TrackedAlert)
     let began_before = starts_at == alert.senders_start()
         || known.end.is_some_and(|end| alert.senders_start() < end.at);
     // An alert can fire again with the same start.
-    began_before && (!alert.firing || group.last_webhook_at < closed_at)
+    began_before && (!alert.firing || group.origin.last_webhook_at < closed_at)
 }
 
 /// One group and one target, as the two routers have them.
@@ -169,6 +169,7 @@ impl Both<'_> {
         };
         let interval = self
             .group
+            .routing
             .reminder_interval
             .unwrap_or(policy.reminders.interval(candidate.pending.severity));
         candidate.pending.since.since(sent_at) < interval / 2
@@ -250,7 +251,8 @@ impl Both<'_> {
         );
         let is_after_own = self.own.sent_at <= last_message.map(|at| at.after(SLACK));
         let mut alerts = self.group.alerts.iter().filter(|alert| !alert.superseded);
-        let is_over = !self.group.open && self.known.closed_at.is_some() && self.theirs.is_done;
+        let is_over =
+            !self.group.episode.open && self.known.closed_at.is_some() && self.theirs.is_done;
         is_over && is_after_own && alerts.all(|alert| has_ended(self.known, self.group, alert))
     }
 
@@ -263,7 +265,7 @@ impl Both<'_> {
             .count();
         let fires_there =
             |alert: &TrackedAlert| self.known.firing_of(alert).is_some_and(|(_, lasts)| lasts);
-        self.group.open == self.known.closed_at.is_none()
+        self.group.episode.open == self.known.closed_at.is_none()
             && self.group.firing().count() == firing
             && self.group.firing().all(fires_there)
     }

@@ -122,8 +122,8 @@ pub(crate) fn oldest_due(
 /// How long an end without evidence waits. The Prometheus of either machine may have been cut off
 /// from an exporter.
 fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_>) -> Timestamp {
-    let can_be_disputed = !group.open && !group.is_own() && view.targets.is_some();
-    let closed_at = match group.closed_at {
+    let can_be_disputed = !group.episode.open && !group.is_own() && view.targets.is_some();
+    let closed_at = match group.episode.closed_at {
         Some(closed_at) if can_be_disputed => closed_at,
         _ => return Timestamp::default(),
     };

@@ -18,7 +18,7 @@ pub(crate) fn pending_or_fallback(
     target_states: &BTreeMap<TargetName, TargetState>,
 ) -> Option<Pending> {
     let mut own = pending(group, target, policy, target_states.get(target)?)?;
-    let Some(after) = group.fallbacks.get(target) else {
+    let Some(after) = group.routing.fallbacks.get(target) else {
         return Some(own);
     };
     match own.kind {
@@ -27,8 +27,9 @@ pub(crate) fn pending_or_fallback(
         kind if !kind.is_new_alert() => return Some(own),
         _ => {}
     }
-    let is_regular =
-        |other: &&TargetName| !group.fallbacks.contains_key(other) && policy.is_audible(other);
+    let is_regular = |other: &&TargetName| {
+        !group.routing.fallbacks.contains_key(other) && policy.is_audible(other)
+    };
     let mut unaccepted: Option<Unaccepted> = None;
     let mut are_all_stopped = true;
     for other in group.delivery_states.keys().filter(is_regular) {
@@ -78,8 +79,9 @@ pub(super) fn has_announced(group: &Group, target: &TargetName) -> bool {
         .map(|alert| alert.fired_revision)
         .max()
         .unwrap_or(1)
-        .max(group.reminder_revision);
+        .max(group.reminder.revision);
     let others = group
+        .routing
         .fallbacks
         .keys()
         .filter(|fallback| *fallback != target);

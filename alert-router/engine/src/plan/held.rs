@@ -37,21 +37,22 @@ pub(crate) fn of_alerts<'a>(
     group: &'a Group,
     now: Timestamp,
 ) -> Vec<HeldAlert<'a>> {
-    if !group.open || group.is_notice() {
+    if !group.episode.open || group.is_notice() {
         return Vec::new();
     }
 
     // A fallback is not meant to be told, as long as another target takes the message.
     let targets = || {
         let routed = group.delivery_states.keys();
-        routed
-            .filter(|name| policy.targets.contains_key(name) && !group.fallbacks.contains_key(name))
+        routed.filter(|name| {
+            policy.targets.contains_key(name) && !group.routing.fallbacks.contains_key(name)
+        })
     };
     let awaited = targets().filter_map(|target| awaited(state, policy, group, target, now));
     let awaited = Vec::from_iter(awaited);
     let of_reminders = rules::of_reminders(group, now, policy)
         .max(rules::of_alertmanager(group, now))
-        .max(rules::of_maintenance(group.maintenance_until, now));
+        .max(rules::of_maintenance(group.muting.maintenance_until, now));
 
     let mut held = Vec::new();
     for alert in group.firing() {
@@ -162,8 +163,8 @@ fn without_message<'a>(
     }
     let deliveries = Vec::from_iter(targets.filter_map(|target| group.delivery_state(target)));
 
-    if deliveries.iter().any(|to| to.given_up) && alert.fired_revision > group.heard_revision {
-        let retry_at = group.refused.map(|refused| refused.retry_at);
+    if deliveries.iter().any(|to| to.given_up) && alert.fired_revision > group.revisions.heard {
+        let retry_at = group.reminder.refused.map(|refused| refused.retry_at);
         let until = retry_at.filter(|at| *at > now).unwrap_or(NO_END);
         return Some(Hold::new(Reason::Refused, until));
     }

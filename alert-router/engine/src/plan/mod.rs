@@ -252,7 +252,7 @@ impl Candidate<'_> {
     fn priority(&self, now: Timestamp) -> Priority {
         match self.pending.followed_by {
             Some((due_at, priority)) if due_at <= now => priority,
-            _ => self.pending.priority(self.group.open),
+            _ => self.pending.priority(self.group.episode.open),
         }
     }
 
@@ -410,8 +410,8 @@ fn notified_group(
     };
     NotifiedGroup {
         group: candidate.id.clone(),
-        episode: group.episode,
-        revision: group.revision,
+        episode: group.episode.number,
+        revision: group.revisions.latest,
         severity: group.severity(),
         alerts,
         news,
@@ -435,18 +435,18 @@ fn seed(
                 .uninhibited()
                 .map(|alert| alert.fired_revision)
                 .filter(|fired| *fired > announced);
-            new.max().unwrap_or(group.state_revision)
+            new.max().unwrap_or(group.revisions.state)
         }
-        Kind::Reminder => group.reminder_revision,
-        Kind::Resolved | Kind::Digest(Digest::Resolved) => group.state_revision,
+        Kind::Reminder => group.reminder.revision,
+        Kind::Resolved | Kind::Digest(Digest::Resolved) => group.revisions.state,
         Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes) => delivery
             .data_sent_at
             .map_or(delivery.sent_revision, |at| at.0.unsigned_abs()),
         _ => announced,
     };
-    let [episode, revision] = [group.episode, revision].map(|number| number.to_string());
+    let [episode, revision] = [group.episode.number, revision].map(|number| number.to_string());
     // A group that was forgotten counts its episodes and revisions from the start again.
-    let opened_at = group.opened_at.0.to_string();
+    let opened_at = group.episode.opened_at.0.to_string();
     hash([
         target.0.as_str(),
         &first.id.0,

@@ -10,7 +10,7 @@ use crate::state::{Group, TrackedAlert};
 /// The firing alerts that no message up to the revision `announced` has named. An info alert counts
 /// only if it opens the group again.
 pub(crate) fn news(group: &Group, announced: u64) -> Vec<&TrackedAlert> {
-    let is_reopened = group.reopened_revision > announced;
+    let is_reopened = group.revisions.reopened > announced;
     let is_new = |alert: &&TrackedAlert| match is_reopened {
         true => alert.fired_revision > announced,
         false => alert.severity > Severity::Info && alert.news_revision() > announced,

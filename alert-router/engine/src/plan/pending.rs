@@ -175,7 +175,7 @@ fn find(
             hold(pending, group, policy)
         }
     };
-    let mut pending = match (delivery.sent_revision > 0, group.open) {
+    let mut pending = match (delivery.sent_revision > 0, group.episode.open) {
         // The message about the alert that explains it is enough, unless an earlier one may have
         // arrived and needs an end.
         (false, open) if group.is_inhibited() && (open || !group.may_have_reached(target)) => None,
@@ -185,8 +185,8 @@ fn find(
         (true, true) => update(group, delivery, can, policy, hold),
         (true, false) => end(group, delivery, can, policy),
     }?;
-    if !group.open {
-        let for_hosts = group.end_waits_until.unwrap_or_default();
+    if !group.episode.open {
+        let for_hosts = group.episode.end_waits_until.unwrap_or_default();
         pending.ready_at = pending.ready_at.max(for_hosts);
     }
     pending.main_message &= can.edit;
@@ -236,11 +236,11 @@ fn retry_at(delivery: &DeliveryState, target_state: &TargetState) -> Timestamp {
 fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> Option<Pending> {
     let severity = group.severity();
     if severity == Severity::Info && !group.is_notice() {
-        return Some(info_digest(group.opened_at, policy));
+        return Some(info_digest(group.episode.opened_at, policy));
     }
     let message = Pending {
         main_message: true,
-        ..Pending::new(Kind::Firing, severity, group.opened_at)
+        ..Pending::new(Kind::Firing, severity, group.episode.opened_at)
     };
     Some(message.held_by(rules::of_first_message(group, target_state, policy)))
 }
@@ -249,17 +249,26 @@ fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> 
 /// of the work, and so is the info about a reboot that only outlasts it.
 fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> Option<Pending> {
     let ends = group.alerts.iter().map(TrackedAlert::end_reported_at);
-    let ended_at = ends.max().flatten().or(group.closed_at);
-    let has_outlasted = group.peak_severity == Severity::Info
-        && group.maintenance_until > Some(group.opened_at)
-        && group.alerts.iter().all(|alert| group.was_work(alert));
-    if (group.maintenance_until > ended_at || has_outlasted) && !group.may_have_reached(target) {
+    let ended_at = ends.max().flatten().or(group.episode.closed_at);
+    let has_outlasted = group.episode.peak_severity == Severity::Info
+        && group.muting.maintenance_until > Some(group.episode.opened_at)
+        && group
+            .alerts
+            .iter()
+            .all(|alert| group.outlasted_maintenance(alert));
+    if (group.muting.maintenance_until > ended_at || has_outlasted)
+        && !group.may_have_reached(target)
+    {
         return None;
     }
-    if group.peak_severity == Severity::Info && !group.is_notice() {
-        return Some(info_digest(group.opened_at, policy));
+    if group.episode.peak_severity == Severity::Info && !group.is_notice() {
+        return Some(info_digest(group.episode.opened_at, policy));
     }
-    let pending = Pending::new(Kind::ResolvedLate, group.peak_severity, group.opened_at);
+    let pending = Pending::new(
+        Kind::ResolvedLate,
+        group.episode.peak_severity,
+        group.episode.opened_at,
+    );
     Some(Pending {
         main_message: true,
         ..pending
@@ -319,7 +328,7 @@ fn update(
     match new_message(group, delivery, policy, is_main).map(hold) {
         // While the new message is held back, the main message is edited.
         Some(message) if message.ready_at.since(message.since) > SHORT_WAIT => {
-            let followed_by = Some((message.ready_at, message.priority(group.open)));
+            let followed_by = Some((message.ready_at, message.priority(group.episode.open)));
             let earlier = edit.filter(|edit| edit.ready_at < message.ready_at);
             Some(earlier.map_or(message, |edit| Pending {
                 followed_by,
@@ -346,7 +355,7 @@ fn new_message(
     let news = news(group, announced);
     // It stands in for a reminder that is due, and that must not wait for the work on another
     // alert.
-    let is_reminder_due = group.reminder_revision > announced;
+    let is_reminder_due = group.reminder.revision > announced;
     let mut maintenance_until = None;
     if !is_reminder_due {
         let maintenances = news.iter().map(|alert| alert.maintenance_until);
@@ -367,13 +376,16 @@ fn new_message(
     }
     // A reminder stays due until a message with a sound has followed it.
     let reminder = if is_reminder_due {
-        let since = group.reminded_at.unwrap_or(group.changed_at);
+        let since = group
+            .reminder
+            .due_since
+            .unwrap_or(group.revisions.changed_at);
         Some(Pending::new(Kind::Reminder, severity, since))
     } else {
         None
     };
     let message = match news.iter().map(|alert| alert.severity).max() {
-        worst if group.reopened_revision > announced => Some(about(
+        worst if group.revisions.reopened > announced => Some(about(
             Kind::Joined,
             worst.unwrap_or(severity),
             group,
@@ -422,7 +434,7 @@ fn about(
     let since = alerts()
         .map(|alert| alert.changed_at)
         .min()
-        .unwrap_or(group.changed_at);
+        .unwrap_or(group.revisions.changed_at);
     Pending::new(kind, severity, since).held_by(rules::of_news(alerts(), group, policy))
 }
 
@@ -434,14 +446,14 @@ fn data_message(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
         .map(|at| at.after(DATA_INTERVAL))
         .unwrap_or_default();
     let is_muted =
-        group.is_inhibited() || group.suppression.is_some() || group.muted_until().is_some();
+        group.is_inhibited() || group.muting.suppression.is_some() || group.muted_until().is_some();
     // A fault that causes no message causes none about its data either.
     if !has_changed || is_muted {
         return None;
     }
     Some(Pending {
         ready_at,
-        ..Pending::new(Kind::Data, group.severity(), group.changed_at)
+        ..Pending::new(Kind::Data, group.severity(), group.revisions.changed_at)
     })
 }
 
@@ -451,15 +463,15 @@ fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
     let (kind, changed, last_update) = match &delivery.main_message {
         None => (
             Kind::Repost,
-            group.state_revision > sent,
+            group.revisions.state > sent,
             delivery.sent_at.unwrap_or_default(),
         ),
         Some(message) => {
-            let old = group.changed_at.since(message.posted_at) >= OLD_MESSAGE;
+            let old = group.revisions.changed_at.since(message.posted_at) >= OLD_MESSAGE;
             let revision = if old {
-                group.state_revision
+                group.revisions.state
             } else {
-                group.revision
+                group.revisions.latest
             };
             (Kind::Edit, revision > sent, message.updated_at)
         }
@@ -470,7 +482,7 @@ fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
     Some(Pending {
         main_message: true,
         ready_at: last_update.after(EDIT_INTERVAL),
-        ..Pending::new(kind, group.severity(), group.changed_at)
+        ..Pending::new(kind, group.severity(), group.revisions.changed_at)
     })
 }
 
@@ -485,18 +497,21 @@ fn end(
         return new_infos(group, delivery, policy);
     }
     if can.edit && delivery.main_message.is_some() {
-        if group.state_revision > delivery.sent_revision
+        if group.revisions.state > delivery.sent_revision
             && let Some(edit) = edit_or_repost(group, delivery)
         {
-            let since = group.closed_at.unwrap_or(group.changed_at);
+            let since = group
+                .episode
+                .closed_at
+                .unwrap_or(group.revisions.changed_at);
             return Some(Pending {
                 since,
-                severity: group.peak_severity,
+                severity: group.episode.peak_severity,
                 ..edit
             });
         }
         // A critical alert gets a message about its end, besides the edit.
-        if delivery.end_sent || group.peak_severity < Severity::Critical {
+        if delivery.end_sent || group.episode.peak_severity < Severity::Critical {
             return None;
         }
         return Some(resolved_message(group));
@@ -511,9 +526,12 @@ fn end(
 /// A message about the end. If an alert was flapping, it is held back until the group has stayed
 /// resolved for a while.
 fn resolved_message(group: &Group) -> Pending {
-    let since = group.closed_at.unwrap_or(group.changed_at);
+    let since = group
+        .episode
+        .closed_at
+        .unwrap_or(group.revisions.changed_at);
     Pending {
         ready_at: group.end_held_until(),
-        ..Pending::new(Kind::Resolved, group.peak_severity, since)
+        ..Pending::new(Kind::Resolved, group.episode.peak_severity, since)
     }
 }

@@ -72,7 +72,7 @@ fn as_of(age: Duration) -> String {
 /// How long ago the texts of a group were last known to be true, if they are old.
 fn age_if_old(group: &Group, news: &[AlertKey], now: Timestamp) -> Option<Duration> {
     // The line of an unknown group has its time.
-    if !group.open || group.unknown_since().is_some() {
+    if !group.episode.open || group.unknown_since().is_some() {
         return None;
     }
 
@@ -91,7 +91,7 @@ fn age_of_alerts(group: &Group, alerts: Vec<&TrackedAlert>, now: Timestamp) -> O
 
     // Without data, a webhook leaves the text as it was.
     let last_seen = alerts.iter().filter_map(|alert| Some(alert.doubt()?.since));
-    let oldest = last_seen.chain([group.last_webhook_at]).min();
+    let oldest = last_seen.chain([group.origin.last_webhook_at]).min();
     let age = now.since(oldest.filter(|at| *at >= CLOCK_SET)?);
 
     let is_old = age >= OLD_WITHOUT_AMOUNT || (age >= OLD && alerts.into_iter().any(has_amount));

@@ -11,7 +11,7 @@ use crate::labels::affected_object::is_informative;
 use crate::names::GroupId;
 use crate::notification::Notification;
 use crate::policy::{Policy, Severity};
-use crate::state::group::TimelineEntry;
+use crate::state::timeline::TimelineEntry;
 use crate::state::{Group, TrackedAlert};
 use crate::text::{clean, cut, day_and_time, duration, iso};
 use crate::time::{Timestamp, Zone};
@@ -111,29 +111,29 @@ impl Content {
         // A main message stands for the whole group, also if its line names only what is new.
         let shows_news = is_about_news && !notification.main_message;
         // What has ended needs no advice.
-        let firing_alert = if group.open { main_alert } else { None };
+        let firing_alert = if group.episode.open { main_alert } else { None };
         let delivery = group.delivery_state(&notification.attempt.target);
         let main_message = delivery.and_then(|delivery| delivery.main_message.as_ref());
-        let hidden_entries = group.timeline.len().saturating_sub(MAX_TIMELINE);
+        let hidden_entries = group.timeline.entries.len().saturating_sub(MAX_TIMELINE);
         let line = line::for_group(group, policy, notification);
         Self {
             subject: subject(group, notification, &news),
-            title: match (group.open, group.unknown_since()) {
+            title: match (group.episode.open, group.unknown_since()) {
                 _ if shows_news => describe::subject_of(news.clone()),
                 (true, Some(_)) => format!("No data: {}", describe::subject(group)),
                 (true, None) => describe::subject(group),
                 (false, _) => line::closed_title(group),
             },
-            resolved: !group.open && !group.stale,
-            is_grey: match group.open {
+            resolved: !group.episode.open && !group.episode.stale,
+            is_grey: match group.episode.open {
                 true => group.unknown_since().is_some() && !shows_news,
-                false => !group.stale && !group.has_recovered(),
+                false => !group.episode.stale && !group.has_recovered(),
             },
-            severity: match (group.open, group.stale) {
+            severity: match (group.episode.open, group.episode.stale) {
                 _ if shows_news => notification.severity,
                 (true, _) => group.severity(),
                 (false, true) => Severity::Warning,
-                (false, false) => group.peak_severity,
+                (false, false) => group.episode.peak_severity,
             },
             description: description(group, firing_alert, shows_news),
             action: firing_alert.and_then(|alert| action_among(alert, &[group])),
@@ -151,7 +151,7 @@ impl Content {
                 .ended_at()
                 .map(|ended_at| duration(ended_at.since(group.started_at()))),
             timeline: timeline(group).skip(hidden_entries).cloned().collect(),
-            older_entries: group.dropped_timeline_entries + hidden_entries as u64,
+            older_entries: group.timeline.dropped + hidden_entries as u64,
             links: main_alert
                 .map(|alert| links::for_alert(id, group, alert, policy, notification.at))
                 .unwrap_or_default(),
@@ -168,8 +168,11 @@ impl Content {
 /// subject of the episode.
 fn subject(group: &Group, notification: &Notification, news: &[&TrackedAlert]) -> String {
     match news {
-        _ if !group.open || !notification.announces() || describe::alert_count(group) == 1 => {
-            group.subject.clone()
+        _ if !group.episode.open
+            || !notification.announces()
+            || describe::alert_count(group) == 1 =>
+        {
+            group.episode.subject.clone()
         }
         [] => describe::subject(group),
         _ => describe::subject_of(news.to_vec()),
@@ -182,7 +185,7 @@ fn description(
     firing_alert: Option<&TrackedAlert>,
     shows_news: bool,
 ) -> Option<String> {
-    if group.stale {
+    if group.episode.stale {
         return Some(STALE.to_owned());
     }
     // New alerts have data, even if the rest of their group has none.
@@ -218,17 +221,20 @@ pub(super) fn action_among(alert: &TrackedAlert, groups: &[&Group]) -> Option<St
 
 /// The timeline, or nothing if all its entries have the same time.
 fn timeline(group: &Group) -> impl Iterator<Item = &TimelineEntry> {
-    let [first, last] =
-        [group.timeline.first(), group.timeline.last()].map(|entry| entry.map(|entry| entry.at));
-    group.timeline.iter().filter(move |_| first != last)
+    let [first, last] = [
+        group.timeline.entries.first(),
+        group.timeline.entries.last(),
+    ]
+    .map(|entry| entry.map(|entry| entry.at));
+    group.timeline.entries.iter().filter(move |_| first != last)
 }
 
 /// What the alerts do not say: whether they are silenced, and which others there are.
 fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
     let mut omissions = Vec::new();
     // A silence may outlast the episode, and says nothing about its end.
-    if group.open
-        && let Some(suppression) = group.suppression
+    if group.episode.open
+        && let Some(suppression) = group.muting.suppression
     {
         omissions.push(match suppression {
             Suppression::Silenced(until) => {
@@ -244,20 +250,20 @@ fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
         let until = day_and_time(until, now, &policy.zone);
         omissions.push(format!("Muted with 🔕 until it is fixed, or until {until}"));
     }
-    if group.truncated_alerts > 0 {
+    if group.missing.truncated > 0 {
         omissions.push(format!(
             "{} more alerts are not shown",
-            group.truncated_alerts
+            group.missing.truncated
         ));
     }
-    if group.dropped_alerts > 0 {
+    if group.missing.dropped > 0 {
         omissions.push(format!(
             "the router had no room for {} more alerts",
-            group.dropped_alerts
+            group.missing.dropped
         ));
     }
     let absent = group.firing().filter(|alert| alert.absent).count();
-    if absent > 0 && group.open && group.suppression.is_none() {
+    if absent > 0 && group.episode.open && group.muting.suppression.is_none() {
         omissions.push(format!(
             "{absent} of them were missing from the sender's last update (silenced?)"
         ));
@@ -319,9 +325,9 @@ fn footer(group: &Group, notification: &Notification) -> String {
         .first()
         .map_or("", |notified| &notified.group.0);
     let parts = [
-        clean(&group.sender),
+        clean(&group.origin.sender),
         id.chars().take(8).collect(),
-        clean(&group.delivery.0),
+        clean(&group.origin.delivery.0),
     ];
     let parts: Vec<String> = parts
         .into_iter()

@@ -123,7 +123,7 @@ pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Optio
     let group = state
         .groups
         .get(&notified.group)
-        .filter(|group| group.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
+        .filter(|group| group.episode.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
     line::first_alert(group, notification).map(GraphSubject::of)
 }
 
@@ -152,27 +152,27 @@ pub(crate) fn details(state: &State, group: &Group, policy: &Policy) -> GroupDet
         .collect();
     firing.sort_unstable();
     GroupDetails {
-        episode: group.episode,
-        text: if group.open {
+        episode: group.episode.number,
+        text: if group.episode.open {
             line::open_text(group, policy, now)
         } else {
             line::closed_title(group)
         },
-        severity: if group.open {
+        severity: if group.episode.open {
             group.severity()
         } else {
-            group.peak_severity
+            group.episode.peak_severity
         },
         since: group.episode_start(),
         ended_at: group.episode_end(),
         has_recovered: group.has_recovered(),
-        unknown: if group.open {
+        unknown: if group.episode.open {
             unknown::description(group)
         } else {
             None
         },
         is_own: group.is_own(),
-        suppression: group.suppression,
+        suppression: group.muting.suppression,
         muted_until: group
             .mutes()
             .filter(|mute| mute.lasts(now))
@@ -187,6 +187,7 @@ pub(crate) fn details(state: &State, group: &Group, policy: &Policy) -> GroupDet
         firing_digest: hash(firing),
         timeline: group
             .timeline
+            .entries
             .iter()
             .map(|entry| (entry.at, entry.text.clone()))
             .collect(),

@@ -63,7 +63,7 @@ impl<'a> Part<'a> {
             .iter()
             .map(|alert| alert.changed_at)
             .min()
-            .unwrap_or(self.group.opened_at)
+            .unwrap_or(self.group.episode.opened_at)
     }
 
     fn is_unknown(&self) -> bool {
@@ -72,7 +72,7 @@ impl<'a> Part<'a> {
 
     /// The alert that [`Part::subject`] begins with, if the group is open.
     fn first_alert(&self) -> Option<&'a TrackedAlert> {
-        if !self.group.open {
+        if !self.group.episode.open {
             return None;
         }
         describe::first_in_line(self.news.iter().copied())
@@ -93,8 +93,8 @@ impl<'a> Part<'a> {
     }
 
     fn subject(&self) -> String {
-        match (self.group.open, self.news.is_empty()) {
-            (false, _) => self.group.subject.clone(),
+        match (self.group.episode.open, self.news.is_empty()) {
+            (false, _) => self.group.episode.subject.clone(),
             (true, true) => describe::subject(self.group),
             (true, false) => describe::subject_of(self.news.clone()),
         }
@@ -115,7 +115,7 @@ pub(super) fn content(
     let mut parts: Vec<Part<'_>> = parts.collect();
     parts.sort_by_cached_key(|part| {
         (
-            Reverse(part.group.open),
+            Reverse(part.group.episode.open),
             Reverse(part.severity()),
             part.since(),
             part.group.started_at(),
@@ -125,7 +125,7 @@ pub(super) fn content(
     let groups: Vec<&Group> = parts.iter().map(|part| part.group).collect();
     let severity = parts
         .iter()
-        .filter(|part| part.group.open)
+        .filter(|part| part.group.episode.open)
         .map(Part::severity)
         .max();
     let alerts = parts.iter().map(Part::count).sum();
@@ -184,7 +184,7 @@ fn mark(parts: &[Part<'_>], severity: Option<Severity>) -> &'static str {
         Some(_)
             if parts
                 .iter()
-                .all(|part| !part.group.open || part.is_unknown()) =>
+                .all(|part| !part.group.episode.open || part.is_unknown()) =>
         {
             UNKNOWN
         }
@@ -312,10 +312,7 @@ fn opening_time(groups: &[&Group]) -> String {
 }
 
 fn omissions(groups: &[&Group]) -> Vec<String> {
-    let count: u64 = groups
-        .iter()
-        .map(|group| group.truncated_alerts + group.dropped_alerts)
-        .sum();
+    let count: u64 = groups.iter().map(|group| group.missing.count()).sum();
     if count == 0 {
         return Vec::new();
     }

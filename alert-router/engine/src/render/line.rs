@@ -57,10 +57,12 @@ pub(super) fn group_mark(group: &Group) -> &'static str {
     if is_test(group) {
         return TEST;
     }
-    match (group.open, group.stale) {
+    match (group.episode.open, group.episode.stale) {
         _ if group.is_notice() => MAINTENANCE,
         (true, _) if group.unknown_since().is_some() => UNKNOWN,
-        (true, _) if group.suppression.is_some() || group.muted_until().is_some() => SUPPRESSED,
+        (true, _) if group.muting.suppression.is_some() || group.muted_until().is_some() => {
+            SUPPRESSED
+        }
         (true, _) => mark(group.severity()),
         (false, true) => mark(Severity::Warning),
         (false, false) if group.has_recovered() => RESOLVED,
@@ -102,8 +104,8 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
         return with_mark(mark, &naming(before(delay, group, &news, now), news, &age));
     }
     let text = match notification.kind {
-        _ if group.stale => stale(group, now),
-        Kind::Reminder if group.open && !news.is_empty() => {
+        _ if group.episode.stale => stale(group, now),
+        Kind::Reminder if group.episode.open && !news.is_empty() => {
             reminder_with_news(group, news, policy, now)
         }
         kind if group.unknown_since().is_some() => {
@@ -115,19 +117,19 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
             };
             unknown::no_data(&text, since, now, &policy.zone, kind == Kind::Reminder)
         }
-        _ if group.is_notice() && group.open => describe::group_text(group),
-        _ if !group.open && group.ending() != Ending::Recovered => unknown::ended(group),
-        _ if !group.open && notification.kind == Kind::ResolvedLate => {
+        _ if group.is_notice() && group.episode.open => describe::group_text(group),
+        _ if !group.episode.open && group.ending() != Ending::Recovered => unknown::ended(group),
+        _ if !group.episode.open && notification.kind == Kind::ResolvedLate => {
             resolved_before_sent(group, policy, notification)
         }
-        _ if !group.open => format!("{delay}{}", resolved(group, now)),
+        _ if !group.episode.open => format!("{delay}{}", resolved(group, now)),
         Kind::Reminder => naming(
             still_after(group, now),
             describe::relevant_alerts(group),
             "",
         ),
         Kind::Data => format!("data is back: {}", describe::group_text(group)),
-        Kind::Edit | Kind::Repost if !group.flapping => describe::group_text(group),
+        Kind::Edit | Kind::Repost if !group.episode.flapping => describe::group_text(group),
         _ => {
             let alerts: Vec<&TrackedAlert> = group.firing().collect();
             naming(
@@ -148,7 +150,9 @@ pub(super) fn first_alert<'a>(
     let news = group.firing_among(notification.news());
     let alerts = match group.unknown_since() {
         _ if is_about_news(group, notification, &news) => news,
-        _ if group.stale || !group.open || news.is_empty() => describe::relevant_alerts(group),
+        _ if group.episode.stale || !group.episode.open || news.is_empty() => {
+            describe::relevant_alerts(group)
+        }
         _ if notification.kind == Kind::Reminder => {
             let old = old_alerts(group, &news);
             if old.is_empty() { news } else { old }
@@ -174,7 +178,7 @@ pub(super) fn is_about_news(
     news: &[&TrackedAlert],
 ) -> bool {
     let is_known = |alert: &&TrackedAlert| !alert.is_unknown() || group.unknown_since().is_none();
-    group.open
+    group.episode.open
         && !group.is_notice()
         && notification.kind != Kind::Reminder
         && news.iter().any(is_known)
@@ -241,7 +245,7 @@ fn repeats(group: &Group, alerts: &[&TrackedAlert], now: Timestamp) -> String {
     let repeats = alerts.iter().map(|alert| history.repeats(&alert.key));
     match repeats.min_by_key(|repeats| repeats.count) {
         None | Some(Repeats { count: 0 | 1, .. }) => String::new(),
-        Some(repeats) if group.flapping => format!("{}: ", flapping(repeats, now)),
+        Some(repeats) if group.episode.flapping => format!("{}: ", flapping(repeats, now)),
         Some(Repeats { count: 2, .. }) => "again: ".to_owned(),
         Some(Repeats {
             count,
@@ -276,7 +280,7 @@ fn stale(group: &Group, now: Timestamp) -> String {
     };
     let before = format!(
         "{place}no news for {} about \"",
-        duration(now.since(group.last_webhook_at))
+        duration(now.since(group.origin.last_webhook_at))
     );
     let after = "\". Alertmanager may have lost it";
     let room = MAX_LINE.saturating_sub(units("🟠 ") + units(&before) + units(after));
@@ -290,9 +294,9 @@ fn resolved(group: &Group, now: Timestamp) -> String {
     let history = group.history_by_alert();
     let repeats = group.alerts.iter().map(|alert| history.repeats(&alert.key));
     let after = match repeats.max_by_key(|repeats| repeats.count) {
-        Some(repeats) if group.flapping => format!(
+        Some(repeats) if group.episode.flapping => format!(
             " after {}",
-            flapping(repeats, group.closed_at.unwrap_or(now))
+            flapping(repeats, group.episode.closed_at.unwrap_or(now))
         ),
         _ if lasted > Duration::ZERO => format!(" after {}", duration(lasted)),
         _ => String::new(),
@@ -305,7 +309,7 @@ fn resolved(group: &Group, now: Timestamp) -> String {
 
 /// The title of a group that no longer fires.
 pub(super) fn closed_title(group: &Group) -> String {
-    if group.stale {
+    if group.episode.stale {
         return format!("No news: {}", describe::subject(group));
     }
     match group.ending() {
@@ -319,8 +323,8 @@ pub(super) fn closed_title(group: &Group) -> String {
 
 /// What a group is about. A finished one has forgotten its alerts.
 pub(super) fn subject(group: &Group) -> String {
-    if group.alerts.is_empty() && !group.subject.is_empty() {
-        return group.subject.clone();
+    if group.alerts.is_empty() && !group.episode.subject.is_empty() {
+        return group.episode.subject.clone();
     }
     describe::subject(group)
 }
@@ -328,7 +332,7 @@ pub(super) fn subject(group: &Group) -> String {
 /// The rule's text for the end, if all alerts of the group have the same.
 fn rule_text(group: &Group) -> Option<String> {
     // The rule's text names one host, because it cannot know when the others return.
-    if group.told_of_several_hosts {
+    if group.episode.notified_of_several_hosts {
         return Some("home: alert about several hosts cleared".to_owned());
     }
     shared(group.alerts.iter().map(describe::resolved_text))

@@ -36,7 +36,7 @@ pub(super) fn for_alert(
     let actions = action_links(id, group, policy, at);
     let silence = match &*alert.silence_url {
         // A resolved alert needs no silence.
-        _ if !group.open
+        _ if !group.episode.open
             || actions
                 .iter()
                 .any(|link| link.label == Action::Silence.label()) =>
@@ -50,7 +50,12 @@ pub(super) fn for_alert(
         // The notice of a maintenance is no alert, and has no page.
         Some(links) if !group.is_notice() => link(
             ActionLinks::PAGE_LABEL,
-            &links.link(ActionLinks::PAGE_WORD, id, group.episode, at.after(VALID)),
+            &links.link(
+                ActionLinks::PAGE_WORD,
+                id,
+                group.episode.number,
+                at.after(VALID),
+            ),
         ),
         _ => None,
     };
@@ -88,7 +93,7 @@ const VALID: Duration = Duration::from_secs(14 * 24 * 3600);
 /// The links with which a person acts on a group that fires.
 fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
     let links = match &policy.action_links {
-        Some(links) if group.open && !group.is_notice() => links,
+        Some(links) if group.episode.open && !group.is_notice() => links,
         _ => return Vec::new(),
     };
     let possible = Action::ALL.into_iter().filter(|action| match action {
@@ -96,7 +101,7 @@ fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> 
         Action::Silence => links.can_silence && !group.is_own(),
         Action::Close => group.unknown().next().is_some(),
     });
-    let url = |action: Action| links.link(action.word(), id, group.episode, at.after(VALID));
+    let url = |action: Action| links.link(action.word(), id, group.episode.number, at.after(VALID));
     possible
         .filter_map(|action| link(action.label(), &url(action)))
         .collect()
@@ -184,7 +189,7 @@ pub(super) fn host_has_dot(link: &Link) -> bool {
 
 /// The URL of Alertmanager's form for a new silence, with matchers for the group's labels.
 fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
-    if group.external_url.is_empty() {
+    if group.origin.external_url.is_empty() {
         return String::new();
     }
     let label = |name| Some((name, alert.labels.get(name)?));
@@ -193,10 +198,10 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
             .into_iter()
             .filter_map(label),
     );
-    let labels = if group.labels.is_empty() {
+    let labels = if group.origin.labels.is_empty() {
         &alert_labels
     } else {
-        &group.labels
+        &group.origin.labels
     };
     let mut identity = Identity {
         labels: labels.clone(),
@@ -222,7 +227,7 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
     let filter = utf8_percent_encode(&filter, RESERVED);
     format!(
         "{}/#/silences/new?filter={filter}",
-        group.external_url.trim_end_matches('/')
+        group.origin.external_url.trim_end_matches('/')
     )
 }
 

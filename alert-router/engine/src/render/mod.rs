@@ -188,7 +188,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
     let open = state
         .groups
         .iter()
-        .filter(|(_, group)| group.open && !group.is_notice());
+        .filter(|(_, group)| group.episode.open && !group.is_notice());
     let causes = Causes::new(state);
     let mut groups: Vec<FiringGroup> = open
         .map(|(id, group)| {
@@ -203,13 +203,13 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 since: group.episode_start(),
                 action: alert.and_then(|alert| content::action_among(alert, &[group])),
                 runbook_url: alert.and_then(|alert| links::runbook_url(alert, policy)),
-                maintenance_until: group.maintenance_until,
-                episode: group.episode,
+                maintenance_until: group.muting.maintenance_until,
+                episode: group.episode.number,
                 acknowledged: group.acknowledged_at().is_some(),
                 suppression: group
                     .muted_until()
                     .map(Suppression::Silenced)
-                    .or(group.suppression),
+                    .or(group.muting.suppression),
                 host: describe::group_host(group),
                 shared_labels: shared_labels(group),
                 unknown_since: group.unknown_since(),

@@ -62,7 +62,7 @@ pub(crate) fn muted(
             text: line::subject(group),
             why,
             severity: group.severity(),
-            episode: Some((id.clone(), group.episode)),
+            episode: Some((id.clone(), group.episode.number)),
             is_on_its_way: false,
             reaction: None,
             is_silence: false,
@@ -74,10 +74,10 @@ pub(crate) fn muted(
                 ..entry(why)
             });
         }
-        if let Some(silence @ Suppression::Silenced(_)) = group.suppression
+        if let Some(silence @ Suppression::Silenced(_)) = group.muting.suppression
             && silence.lasts(now)
         {
-            let over = if group.open { "" } else { "over, " };
+            let over = if group.episode.open { "" } else { "over, " };
             all.push(Muted {
                 is_silence: true,
                 ..entry(over.to_owned() + &suppressed(silence, policy, now))
@@ -96,7 +96,7 @@ fn unsent(
     now: Timestamp,
     listed: &[(Alert, Option<Suppression>)],
 ) -> Vec<Muted> {
-    let open = state.groups.values().filter(|group| group.open);
+    let open = state.groups.values().filter(|group| group.episode.open);
     let firing = open.flat_map(Group::firing);
     let mut known: BTreeSet<&str> = firing.map(|alert| &*alert.key.fingerprint).collect();
     let mut unsent = Vec::new();
@@ -143,14 +143,14 @@ fn reactions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<(Reaction, S
     if let Some(until) = mutes.map(|mute| mute.until).max() {
         let what = match group.muted_until() {
             Some(_) => "🔕",
-            None if group.open => "🔕 on some of its alerts",
+            None if group.episode.open => "🔕 on some of its alerts",
             None => "over, 🔕 stands",
         };
         reactions.push((Reaction::Silence, format!("{what} until {}", time(until))));
     }
 
     let until = hold::end(hold::rules::of_acknowledgement(group).as_ref());
-    if group.open && until > now {
+    if group.episode.open && until > now {
         let why = format!("somebody is on it until {}", time(until));
         reactions.push((Reaction::Acknowledge, why));
     }
@@ -159,10 +159,10 @@ fn reactions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<(Reaction, S
 
 /// Why a warning or a critical alert does not ring, if no reaction or silence says it.
 fn wait(group: &Group, state: &State, policy: &Policy, now: Timestamp) -> Option<String> {
-    if !group.open || group.severity() == Severity::Info {
+    if !group.episode.open || group.severity() == Severity::Info {
         return None;
     }
-    if group.suppression == Some(Suppression::Inhibited) {
+    if group.muting.suppression == Some(Suppression::Inhibited) {
         return Some(suppressed(Suppression::Inhibited, policy, now));
     }
 

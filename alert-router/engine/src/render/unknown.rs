@@ -43,7 +43,7 @@ fn last_seen(text: &str, state: &str) -> String {
 
 /// What it means that a group is unknown, or has ended without a recovery.
 pub(super) fn description(group: &Group) -> Option<&'static str> {
-    if !group.open {
+    if !group.episode.open {
         return match group.ending() {
             Ending::Recovered => None,
             Ending::Removed => {

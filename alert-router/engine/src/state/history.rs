@@ -176,7 +176,7 @@ impl Group {
         let excess = self.history.0.len().saturating_sub(max_firings.max(1));
         self.history.0.drain(..expired.max(excess));
         let history = self.history_by_alert();
-        self.flapping |= firings
+        self.episode.flapping |= firings
             .iter()
             .any(|(key, subject)| history.is_flapping(key, *subject, at));
     }
@@ -195,8 +195,8 @@ impl Group {
     /// When the end of the episode may be announced: at once, or if an alert was flapping, once it
     /// has stayed resolved.
     pub(crate) fn end_held_until(&self) -> Timestamp {
-        match self.closed_at {
-            Some(closed_at) if self.flapping => closed_at.after(STABLE_FOR),
+        match self.episode.closed_at {
+            Some(closed_at) if self.episode.flapping => closed_at.after(STABLE_FOR),
             _ => Timestamp::default(),
         }
     }
@@ -208,7 +208,7 @@ impl Group {
             .history
             .0
             .iter()
-            .filter(|firing| firing.received_at >= self.opened_at);
+            .filter(|firing| firing.received_at >= self.episode.opened_at);
         episode
             .map(|firing| firing.starts_at)
             .filter(|starts_at| starts_at.0 > 0)

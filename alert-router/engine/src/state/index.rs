@@ -82,28 +82,41 @@ impl Index {
                 .add(id, *ready_at);
         }
         self.by_labels.insert((
-            labels_hash(&group.sender, &group.receiver, &group.labels),
+            labels_hash(
+                &group.origin.sender,
+                &group.origin.receiver,
+                &group.origin.labels,
+            ),
             id.clone(),
         ));
-        if group.open {
+        if group.episode.open {
             self.by_lasting_labels.insert((
-                lasting_hash(&group.sender, &group.receiver, &group.labels),
+                lasting_hash(
+                    &group.origin.sender,
+                    &group.origin.receiver,
+                    &group.origin.labels,
+                ),
                 id.clone(),
             ));
         }
-        match (group.open, all_sent) {
+        match (group.episode.open, all_sent) {
             // The router's own alerts are not repeated, so they cannot become stale.
             (true, _) if group.is_own() => false,
-            (true, _) => self.firing.insert((group.last_webhook_at, id.clone())),
+            (true, _) => self
+                .firing
+                .insert((group.origin.last_webhook_at, id.clone())),
             (false, false) => self.closed_unsent.insert((closed_at(group), id.clone())),
-            (false, true) => self.finished.insert((group.changed_at, id.clone())),
+            (false, true) => self
+                .finished
+                .insert((group.revisions.changed_at, id.clone())),
         };
-        !group.open && all_sent
+        !group.episode.open && all_sent
     }
 
     /// Whether a group is closed, and every target was sent everything about it.
     pub(crate) fn is_finished(&self, id: &GroupId, group: &Group) -> bool {
-        self.finished.contains(&(group.changed_at, id.clone()))
+        self.finished
+            .contains(&(group.revisions.changed_at, id.clone()))
     }
 
     /// Removes a group, which must not have changed since it was added.
@@ -118,16 +131,26 @@ impl Index {
             self.reviews.remove(&(at, id.clone()));
         }
         self.by_labels.remove(&(
-            labels_hash(&group.sender, &group.receiver, &group.labels),
+            labels_hash(
+                &group.origin.sender,
+                &group.origin.receiver,
+                &group.origin.labels,
+            ),
             id.clone(),
         ));
         self.by_lasting_labels.remove(&(
-            lasting_hash(&group.sender, &group.receiver, &group.labels),
+            lasting_hash(
+                &group.origin.sender,
+                &group.origin.receiver,
+                &group.origin.labels,
+            ),
             id.clone(),
         ));
-        self.firing.remove(&(group.last_webhook_at, id.clone()));
+        self.firing
+            .remove(&(group.origin.last_webhook_at, id.clone()));
         self.closed_unsent.remove(&(closed_at(group), id.clone()));
-        self.finished.remove(&(group.changed_at, id.clone()));
+        self.finished
+            .remove(&(group.revisions.changed_at, id.clone()));
     }
 
     /// The groups of a sender with this receiver and these labels.
@@ -163,7 +186,10 @@ fn with_hash(groups: &BTreeSet<(u64, GroupId)>, hash: u64) -> impl Iterator<Item
 }
 
 fn closed_at(group: &Group) -> Timestamp {
-    group.closed_at.unwrap_or(group.changed_at)
+    group
+        .episode
+        .closed_at
+        .unwrap_or(group.revisions.changed_at)
 }
 
 fn labels_hash(sender: &str, receiver: &str, labels: &Labels) -> u64 {

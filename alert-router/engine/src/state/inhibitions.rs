@@ -160,7 +160,7 @@ impl Inhibitions {
         removed: &BTreeSet<AlertKey>,
     ) -> Vec<AlertRef> {
         let mut added = Vec::new();
-        if !group.open || rules.is_empty() {
+        if !group.episode.open || rules.is_empty() {
             return added;
         }
         // Two of the router's own alerts take part, and only in rules that name them.
@@ -224,7 +224,7 @@ impl Inhibitions {
         }
         let mut firing = BTreeSet::new();
         // The alerts of a stale group count as firing, but explain nothing any more.
-        if group.open {
+        if group.episode.open {
             firing.extend(
                 group
                     .firing()

@@ -15,6 +15,7 @@ pub(crate) mod ended;
 mod episode;
 mod firing;
 pub(crate) mod group;
+pub(crate) mod group_parts;
 mod groups;
 pub(crate) mod history;
 mod index;
@@ -29,6 +30,7 @@ mod resolution;
 mod rules_by_name;
 mod subject;
 pub(crate) mod target;
+pub(crate) mod timeline;
 pub(crate) mod tracked_alert;
 pub(crate) mod wait_lengths;
 pub(crate) mod waiting;
@@ -290,7 +292,7 @@ impl State {
     /// The open groups that say that a partner does not answer.
     pub(crate) fn alerts_about_partner(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
         self.own_groups()
-            .filter(|(_, group)| group.open && group.is_about_partner())
+            .filter(|(_, group)| group.episode.open && group.is_about_partner())
     }
 
     pub(crate) fn is_partner_down(&self) -> bool {

@@ -146,7 +146,7 @@ impl Group {
             return;
         }
         let firing = self.firing_hashes();
-        let at = self.changed_at;
+        let at = self.revisions.changed_at;
         for mute in self.mutes_mut() {
             mute.alerts.retain(|alert, muted| {
                 if firing.contains(alert) {
@@ -173,7 +173,7 @@ impl Group {
         }
         // Its message shows the mute.
         if was_muted && self.muted_until().is_none() {
-            self.record_state_change(at);
+            self.revisions.record_state_change(at);
         }
     }
 

@@ -118,7 +118,7 @@ impl Group {
     /// Since when there is no data, if that is so for all alerts that decide the severity of the
     /// group.
     pub(crate) fn unknown_since(&self) -> Option<Timestamp> {
-        if !self.open || self.unknown().next().is_none() {
+        if !self.episode.open || self.unknown().next().is_none() {
             return None;
         }
         let severity = self.severity();

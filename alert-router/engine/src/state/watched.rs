@@ -49,7 +49,7 @@ impl Group {
 
     /// Whether a reaction to one of its messages can change anything.
     fn takes_reactions(&self) -> bool {
-        self.open || self.mutes().next().is_some() || self.has_returned()
+        self.episode.open || self.mutes().next().is_some() || self.has_returned()
     }
 
     /// The revision that a message shows, if it is the one that this router edits.
@@ -93,7 +93,7 @@ impl State {
             for (newer, message) in watched.enumerate() {
                 let is_in_use = newer == 0 || message.is_main || !message.reactions.is_empty();
                 all.push((
-                    Reverse((is_in_use, group.open, group.severity(), &message.id)),
+                    Reverse((is_in_use, group.episode.open, group.severity(), &message.id)),
                     id,
                     group,
                     message,

@@ -32,7 +32,7 @@ impl State {
             .iter()
             .filter_map(|(_, id)| self.groups.get_key_value(id));
         let alerts = groups
-            .filter(|(_, group)| group.open)
+            .filter(|(_, group)| group.episode.open)
             .flat_map(|(id, group)| group.firing().map(move |alert| (id, alert)));
         let question = |(id, alert): (&GroupId, &TrackedAlert)| ScrapeQuestion {
             alert: alert.reference(id),

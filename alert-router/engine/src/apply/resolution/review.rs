@@ -51,7 +51,7 @@ impl State {
         let groups = self
             .groups
             .iter()
-            .filter(|(_, group)| group.sender == sender && group.firing().any(&is_wanted));
+            .filter(|(_, group)| group.origin.sender == sender && group.firing().any(&is_wanted));
         groups.map(|(id, _)| id.clone()).collect()
     }
 
@@ -68,7 +68,7 @@ impl State {
             let Some(mut group) = self.take_out(id) else {
                 continue;
             };
-            let watchdogs = self.watchdogs(context, &group.sender);
+            let watchdogs = self.watchdogs(context, &group.origin.sender);
             let unknown = group.unknown().count();
             let was_away = group
                 .review_at
@@ -133,14 +133,14 @@ impl State {
         keys: &BTreeSet<&AlertKey>,
         is_inferred: bool,
     ) {
-        let Some(sender) = self.senders.get_mut(&group.sender) else {
+        let Some(sender) = self.senders.get_mut(&group.origin.sender) else {
             return;
         };
         let ended = group
             .alerts
             .iter()
             .filter(|alert| !alert.firing && keys.contains(&alert.key));
-        let is_unsent = is_inferred || group.suppression.is_some();
+        let is_unsent = is_inferred || group.muting.suppression.is_some();
         for alert in ended.filter(|alert| alert.was_followed() || is_unsent) {
             sender.ended.record(alert, is_unsent);
         }
@@ -161,7 +161,7 @@ impl State {
             .collect();
         for id in affected {
             self.update_group(context.policy, &id, |group| {
-                group.record_state_change(context.at)
+                group.revisions.record_state_change(context.at)
             });
         }
     }
@@ -364,7 +364,7 @@ impl Group {
         transitions.record(context, id, self);
         if transitions.ended().next().is_some()
             && self.firing().next().is_none()
-            && self.truncated_alerts == 0
+            && self.missing.truncated == 0
         {
             self.close(context, id);
         }
@@ -377,7 +377,7 @@ impl Group {
                     .doubt()
                     .is_some_and(|doubt| doubt.reason != Reason::NoData)
         };
-        if self.unknown().any(is_unrepeated) && !self.is_suppressed(context.at) {
+        if self.unknown().any(is_unrepeated) && !self.muting.is_suppressed(context.at) {
             self.remind_if_due(context, id, "there is still no data");
         }
         self.remind_if_refused(context, id);
@@ -388,7 +388,7 @@ impl Group {
         let times = |alert: &TrackedAlert| {
             let doubt = alert
                 .doubt()
-                .filter(|doubt| self.open && doubt.reason != Reason::NoData)?;
+                .filter(|doubt| self.episode.open && doubt.reason != Reason::NoData)?;
             let end_wait = match watchdogs.are_shared {
                 true => SHARED_END_WAIT.min(at.since(doubt.noticed_at) + SHARED_REVIEW),
                 false => END_WAIT,
@@ -410,7 +410,7 @@ impl Group {
         };
         self.firing()
             .filter_map(times)
-            .chain(self.refused.map(|refused| refused.retry_at))
+            .chain(self.reminder.refused.map(|refused| refused.retry_at))
             .min()
     }
 }

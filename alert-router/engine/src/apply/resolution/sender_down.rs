@@ -266,7 +266,7 @@ impl State {
         let is_missed = match (policy.expects_rules(name), has_other_watchdog) {
             (true, true) => self
                 .own_group(&rules_missing(name).about)
-                .is_none_or(|(_, group)| !group.open),
+                .is_none_or(|(_, group)| !group.episode.open),
             (true, false) => true,
             (false, true) => sender.is_some_and(SenderState::has_only_our_watchdog),
             (false, false) => sender.is_some_and(|sender| !sender.watchdog_arrivals.is_empty()),

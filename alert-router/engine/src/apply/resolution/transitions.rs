@@ -197,7 +197,7 @@ impl Transitions {
             }
         }
         if is_visible {
-            group.record_state_change(context.at);
+            group.revisions.record_state_change(context.at);
         }
     }
 }
@@ -242,9 +242,9 @@ impl Transition {
 impl Group {
     /// Closes the episode, in which nothing fires any more.
     pub(crate) fn close(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        self.open = false;
-        self.stale = false;
-        self.closed_at = Some(context.at);
+        self.episode.open = false;
+        self.episode.stale = false;
+        self.episode.closed_at = Some(context.at);
         let not_recovered = match self.ending() {
             Ending::Recovered => None,
             Ending::Removed => Some((DecisionKind::Removed, "what an alert was about is gone")),
@@ -265,7 +265,9 @@ impl Group {
     /// Records that the group as a whole has become unknown, or is no longer.
     pub(crate) fn record_unknown(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let is_unknown = self.unknown_since().is_some();
-        if std::mem::replace(&mut self.was_unknown, is_unknown) == is_unknown || !self.open {
+        if std::mem::replace(&mut self.episode.was_unknown, is_unknown) == is_unknown
+            || !self.episode.open
+        {
             return;
         }
         let (kind, reason) = if is_unknown {
