@@ -82,6 +82,33 @@ pub struct ReportedGroup {
     pub alerts: Vec<AlertKey>,
     /// Why Alertmanager sends none of them, as far as is known.
     pub suppression: Option<Suppression>,
+    /// The alerts that are known to be silenced one by one, with the end of each silence.
+    pub silenced: BTreeMap<AlertKey, Timestamp>,
+}
+
+impl ReportedGroup {
+    /// The event that brings the silences of its alerts up to date; `None` if they are. `listed`
+    /// gives the end of an alert's silence or `Some(None)`, and `None` if that is not known.
+    pub fn event_for_silences(
+        &self,
+        listed: impl Fn(&AlertKey) -> Option<Option<Timestamp>>,
+    ) -> Option<Event> {
+        let mut alerts = Vec::new();
+        for key in &self.alerts {
+            if let Some(until) = listed(key)
+                && until != self.silenced.get(key).copied()
+            {
+                alerts.push((key.clone(), until));
+            }
+        }
+        if alerts.is_empty() {
+            return None;
+        }
+        Some(Event::Silenced {
+            group: self.id.clone(),
+            alerts,
+        })
+    }
 }
 
 /// An alert that fires, to compare it with what its sender has.
@@ -357,6 +384,11 @@ impl Engine {
             id: id.clone(),
             alerts: group.firing().map(|alert| alert.key.clone()).collect(),
             suppression: group.muting.suppression,
+            silenced: group
+                .firing()
+                .filter(|alert| alert.silenced_until > self.state.last_event_at)
+                .map(|alert| (alert.key.clone(), alert.silenced_until))
+                .collect(),
         };
         groups.map(reported).collect()
     }

@@ -141,6 +141,13 @@ pub enum Event {
         /// Why it sends none; `None` if it sends them again.
         suppression: Option<Suppression>,
     },
+    /// The silences of single alerts of a group have begun, changed or ended.
+    Silenced {
+        /// The group.
+        group: GroupId,
+        /// Each alert with the end of its silence; `None` if it has none any more.
+        alerts: Vec<(AlertKey, Option<Timestamp>)>,
+    },
     /// The partner answers, for the first time or again.
     PartnerSeen {
         /// Its name.
@@ -224,6 +231,7 @@ impl Event {
             Self::Acknowledged { .. } => "acknowledged",
             Self::Unacknowledged { .. } => "unacknowledged",
             Self::Suppressed { .. } => "suppressed",
+            Self::Silenced { .. } => "silenced",
             Self::PartnerSeen { .. } => "partner-seen",
             Self::PartnerDown { .. } => "partner-down",
             Self::Probed { .. } => "probed",

@@ -98,3 +98,9 @@ pub(crate) fn hash_number<'a>(parts: impl IntoIterator<Item = &'a str>) -> u64 {
     }
     sum
 }
+
+/// What the history, and a partner, call an alert.
+pub(crate) fn alert_hash(fingerprint: &str) -> u64 {
+    hash_number([fingerprint])
+}
+

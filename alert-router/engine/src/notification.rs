@@ -59,6 +59,9 @@ pub struct NotifiedGroup {
     /// The alerts that are new beside those of earlier messages. The first line names them, as far
     /// as it has room.
     pub news: Vec<AlertKey>,
+    /// The alerts that are held, and that the message therefore leaves out.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub left_out: Vec<AlertKey>,
     /// The group is unknown.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unknown: bool,

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
-use crate::names::{GroupId, TargetName};
+use crate::names::{AlertKey, GroupId, TargetName};
 use crate::notification::MainMessage;
 use crate::policy::Severity;
 use crate::reaction::WatchedMessage;
@@ -66,6 +66,9 @@ pub(crate) struct Told {
     /// The partner's main message, which this router can edit too.
     pub(crate) message: Option<MainMessage>,
     pub(crate) thread_root: Option<String>,
+    /// The alerts that this router's own message would have left out.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) left_out: Vec<AlertKey>,
 }
 
 /// What the partner has sent.

@@ -32,6 +32,11 @@ impl Timestamp {
         Duration::from_millis(u64::try_from(self.0.saturating_sub(earlier.0)).unwrap_or(0))
     }
 
+    /// Whether this is the default, which stands for no time.
+    pub(crate) fn is_unset(&self) -> bool {
+        *self == Self::default()
+    }
+
     /// This time by a clock that was changed by `by_ms` milliseconds.
     pub(crate) const fn shifted(self, by_ms: i64) -> Self {
         Self(self.0.saturating_add(by_ms))

@@ -1,9 +1,11 @@
 //! A person works on alerts, or has silenced them.
 
+use std::collections::BTreeMap;
+
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::event::Suppression;
-use crate::names::GroupId;
+use crate::names::{AlertKey, GroupId};
 use crate::partner_news::next_version;
 use crate::state::{Group, State};
 use crate::text::day_and_time;
@@ -24,6 +26,9 @@ impl State {
             return;
         }
         self.update_group(context.policy, id, |group| {
+            if since.is_none() {
+                group.release(context.at, |_, _| true);
+            }
             let said = &mut group.muting.acknowledgement;
             said.since = since;
             // A partner must learn of the change.
@@ -70,7 +75,10 @@ impl State {
             .is_some_and(|group| group.episode.open && group.muting.suppression != suppression)
         {
             self.update_group(context.policy, id, |group| {
-                group.muting.suppression = suppression
+                if group.muting.silenced_until() > at {
+                    group.release(at, |_, _| true);
+                }
+                group.muting.suppression = suppression;
             });
             let text = match suppression {
                 Some(Suppression::Silenced(until)) => {
@@ -84,6 +92,25 @@ impl State {
             };
             self.record_step(context, id, DecisionKind::Suppressed, text);
         }
+    }
+
+    /// Records until when single alerts of a group are silenced.
+    pub(super) fn record_silences(
+        &mut self,
+        context: &Context<'_>,
+        id: &GroupId,
+        silences: &[(AlertKey, Option<Timestamp>)],
+    ) {
+        let silences = BTreeMap::from_iter(silences.iter().map(|(key, until)| (key, *until)));
+        self.update_group(context.policy, id, |group| {
+            for alert in &mut group.alerts {
+                match silences.get(&alert.key) {
+                    Some(Some(until)) => alert.silenced_until = *until,
+                    Some(None) => alert.end_silence(context.at),
+                    None => {}
+                }
+            }
+        });
     }
 
     /// Adds what happened to the message of a group, also if it is an old one, and to the ledger.

@@ -181,7 +181,7 @@ impl State {
             delivery.end_sent = !open;
             delivery.given_up = true;
             if !(open && is_edit) {
-                delivery.announced_revision = revision;
+                delivery.announce(revision, BTreeSet::new());
                 delivery.sent_severity = delivery.sent_severity.max(Some(severity));
             }
             delivery.failures = Failures::default();
@@ -262,6 +262,9 @@ impl Group {
             shift(&mut alert.received_at);
             shift(&mut alert.changed_at);
             alert.maintenance_until.iter_mut().for_each(shift);
+            if !alert.released_at.is_unset() {
+                shift(&mut alert.released_at);
+            }
             if let Some(Returned::Often(last_message_at)) = &mut alert.returned {
                 shift(last_message_at);
             }

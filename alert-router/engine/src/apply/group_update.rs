@@ -50,6 +50,7 @@ impl GroupUpdate<'_, '_> {
             group.episode.closed_at = None;
         }
         group.alerts.shrink_to_fit();
+        end_silences(group, alerts, self.context.at);
         self.record_changes(group, &changes);
         transitions.record(self.context, self.id, group);
         self.update_details(group, &changes);
@@ -58,6 +59,7 @@ impl GroupUpdate<'_, '_> {
             alerts.iter().map(|alert| &alert.labels),
             self.context.policy,
         );
+        group.record_unrouted(self.context.policy, self.context.at);
         if group.delivery_states.is_empty() {
             let decision = self
                 .context
@@ -315,6 +317,24 @@ impl GroupUpdate<'_, '_> {
         for (change, keys) in changes.alerts {
             let (kind, reason) = change.decision();
             log.record(kind, reason).group(self.id).alerts(keys);
+        }
+    }
+}
+
+/// Alertmanager sends no alert that is silenced. So a webhook ends the silence of its firing
+/// alerts, and the others keep the silence that the whole group had.
+fn end_silences(group: &mut Group, alerts: &[&Alert], at: Timestamp) {
+    let of_group = group.muting.silenced_until();
+    if of_group <= at && group.firing().all(|alert| alert.silenced_until <= at) {
+        return;
+    }
+
+    let firing = alerts.iter().filter(|alert| alert.status == Status::Firing);
+    let sent = BTreeSet::from_iter(firing.map(|alert| &alert.fingerprint));
+    for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
+        alert.silenced_until = alert.silenced_until.max(of_group);
+        if sent.contains(&alert.key.fingerprint) {
+            alert.end_silence(at);
         }
     }
 }

@@ -8,8 +8,8 @@
 //! about reminders, `returns` about alerts that are back without a message, and `table` keeps the
 //! index of the groups. `moved` follows an alert whose exporter has a new pod. `waits` delays the
 //! alerts about the router's own absence, and `hosts_away` the end of a message about several
-//! hosts. `resolution` decides whether an alert has ended, and how that is known. `held` records
-//! what holds an alert afterwards.
+//! hosts. `resolution` decides whether an alert has ended, and how that is known. `routes` finds
+//! the targets, and `held` records what holds an alert afterwards.
 //!
 //! What a person does is in `acknowledge`, `reaction` and `maintenance`.
 
@@ -31,6 +31,7 @@ mod reaction;
 mod reminder;
 mod resolution;
 mod returns;
+mod routes;
 mod successor;
 mod table;
 mod waits;
@@ -42,10 +43,10 @@ use crate::commands::Commands;
 use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
 use crate::names::{DeliveryId, TargetName};
-use crate::policy::{Fallback, Policy};
-use crate::state::{Behaviour, Group, SenderState, State, TargetState};
+use crate::policy::Policy;
+use crate::state::{Behaviour, SenderState, State, TargetState};
 use crate::time::Timestamp;
-use crate::webhook::{Labels, Webhook};
+use crate::webhook::Webhook;
 
 /// What every function here needs besides the event itself.
 pub(crate) struct Context<'a> {
@@ -123,6 +124,7 @@ pub(crate) fn apply(
         Event::Acknowledged { group } => state.acknowledge(context, group, Some(at)),
         Event::Unacknowledged { group } => state.acknowledge(context, group, None),
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
+        Event::Silenced { group, alerts } => state.record_silences(context, group, alerts),
         Event::PartnerSeen { name } => state.partner_seen(context, name),
         Event::PartnerDown { name, reason } => state.partner_down(context, name, reason),
         Event::PartnerKnows { news } => state.learn(context, news),
@@ -181,11 +183,7 @@ impl State {
             self.senders.entry(sender.clone()).or_insert_with(new);
         }
         for group in self.groups.values_mut().filter(|group| group.episode.open) {
-            let labels: Vec<Labels> = group
-                .firing()
-                .map(|alert| alert.labels.to_labels())
-                .collect();
-            group.add_targets(labels.iter(), policy);
+            group.route_again(policy, at);
         }
         self.rebuild_index(policy);
         // The quiet hours may be others now.
@@ -194,50 +192,5 @@ impl State {
         self.review_inhibitions(context);
         self.forget_other_partners(context);
         self.forget_stopped_targets(context, targets);
-    }
-}
-
-impl Group {
-    /// Adds the targets to which alerts with these labels are routed. A target stays until the
-    /// episode ends.
-    fn add_targets<'a>(&mut self, alert_labels: impl Iterator<Item = &'a Labels>, policy: &Policy) {
-        self.routing.forget_times();
-        for labels in alert_labels {
-            let routes = if self.is_own() {
-                vec![own_alerts::route(labels, policy)]
-            } else {
-                policy.matching_routes(labels)
-            };
-            for route in routes {
-                self.routing.add_times(&route);
-                for target in route
-                    .targets
-                    .iter()
-                    .filter(|target| policy.targets.contains_key(target))
-                {
-                    self.delivery_states.entry(target.clone()).or_default();
-                    self.routing.fallbacks.remove(target);
-                }
-                if let Some(fallback) = &route.fallback {
-                    self.add_fallback(fallback, policy);
-                }
-            }
-        }
-    }
-
-    /// Adds the targets that are sent the alerts if no other accepts them.
-    fn add_fallback(&mut self, fallback: &Fallback, policy: &Policy) {
-        for target in fallback
-            .targets
-            .iter()
-            .filter(|target| policy.targets.contains_key(target))
-        {
-            if !self.delivery_states.contains_key(target) {
-                self.delivery_states.entry(target.clone()).or_default();
-                self.routing
-                    .fallbacks
-                    .insert(target.clone(), fallback.after);
-            }
-        }
     }
 }

@@ -444,6 +444,12 @@ impl Group {
         let open = self.episode.open;
         let peak_severity = self.episode.peak_severity;
         let shows_end = !open && notified.revision >= self.revisions.state;
+        let withheld = self.new_among(&notified.left_out, &notification.attempt.target);
+        // The main message shows all alerts from its first edit on.
+        if notification.main_message && !notified.left_out.is_empty() {
+            self.revisions.record_state_change(at);
+        }
+
         let delivery = self.delivery_state_mut(&notification.attempt.target);
         delivery.failures = Failures::default();
         delivery.shows_unknown = notified.unknown;
@@ -483,7 +489,7 @@ impl Group {
         }
         delivery.given_up &= notification.is_edit();
         if !notification.is_edit() {
-            delivery.announced_revision = delivery.announced_revision.max(notified.revision);
+            delivery.announce(notified.revision, withheld);
             delivery.sent_severity = delivery.sent_severity.max(Some(notified.severity));
         }
         // A digest has a subject of its own, so it cannot begin the thread of one group.

@@ -204,6 +204,7 @@ impl Group {
             sent_at,
             message,
             thread_root,
+            left_out,
         } = told;
         let sent_revision = self
             .delivery_state(target)
@@ -228,6 +229,7 @@ impl Group {
         let open = self.episode.open;
         let peak_severity = self.episode.peak_severity;
         let unknown = self.unknown_since().is_some();
+        let withheld = self.new_among(left_out, target);
         let delivery = self.delivery_state_mut(target);
         delivery.failures = Failures::default();
         delivery.given_up = false;
@@ -241,7 +243,7 @@ impl Group {
                 if sent_revision == 0 || !can_edit || severity == Severity::Info {
                     delivery.sent_revision = at.revision;
                 }
-                delivery.announced_revision = at.revision;
+                delivery.announce(at.revision, withheld);
                 delivery.end_sent = false;
                 delivery.sent_severity = delivery.sent_severity.max(Some(severity));
                 delivery.sent_at = delivery.sent_at.max(*sent_at);
@@ -261,7 +263,7 @@ impl Group {
             }
             What::End => {
                 delivery.sent_revision = at.revision;
-                delivery.announced_revision = at.revision;
+                delivery.announce(at.revision, withheld);
                 delivery.sent_severity = delivery.sent_severity.max(Some(peak_severity));
                 delivery.sent_at = delivery.sent_at.max(*sent_at);
                 delivery.end_sent = !open;

@@ -155,10 +155,13 @@ impl State {
             messages.extend(
                 muting
                     .filter(|one| is_meant(id, one))
-                    .map(|one| one.id.clone()),
+                    .map(|one| (id.clone(), one.id.clone())),
             );
         }
-        for message in messages {
+        for (group, message) in messages {
+            self.update_group(context.policy, &group, |group| {
+                group.release(context.at, |group, alert| group.mute_of(alert).is_some());
+            });
             let id = self.update_message(context, &message, |message| {
                 message.mute = None;
                 message.confirmation = Some("🔕 no longer holds".to_owned());

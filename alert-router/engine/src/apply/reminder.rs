@@ -41,7 +41,7 @@ impl Group {
         let still_reported = self
             .uninhibited()
             .any(|alert| !alert.absent && (self.is_own() || !is_dropped(alert)));
-        let severity = self.severity();
+        let severity = self.severity_to_remind_of(at);
         // A reminder is for a fault that needs a person, and that nobody has muted or taken on.
         if !self.episode.open
             || !still_reported
@@ -53,10 +53,10 @@ impl Group {
         let Some(last_message) = self.last_message_at() else {
             return;
         };
-        let interval = self.interval(policy);
+        let interval = self.interval(severity, policy);
         let elapsed = at.since(last_message);
-        let is_quiet =
-            severity < Severity::Critical && self.routing.quiet_until(at, policy).is_some();
+        let quiet_until = self.routing.quiet_hours(policy).end(at, &policy.zone);
+        let is_quiet = severity < Severity::Critical && quiet_until.is_some();
         if elapsed < interval - interval / 10 || is_quiet {
             return;
         }
@@ -73,7 +73,8 @@ impl Group {
     /// When [`Group::remind_if_due`] should be asked next, if nothing repeats the group; `None`
     /// before its first message.
     pub(super) fn next_reminder_at(&self, policy: &Policy) -> Option<Timestamp> {
-        let due = self.last_message_at()?.after(self.interval(policy));
+        let interval = self.interval(self.severity(), policy);
+        let due = self.last_message_at()?.after(interval);
         // "I'm on it" postpones the reminder, unless another alert has begun since.
         Some(due.max(hold::end(rules::of_acknowledgement(self).as_ref())))
     }
@@ -94,10 +95,21 @@ impl Group {
             .max()
     }
 
-    fn interval(&self, policy: &Policy) -> Duration {
+    /// The highest severity of the alerts that are neither silenced nor under maintenance. If all
+    /// are, the reminder waits for the most severe ones.
+    fn severity_to_remind_of(&self, at: Timestamp) -> Severity {
+        let is_free = |alert: &&TrackedAlert| {
+            alert.silenced_until <= at && alert.maintenance_until.is_none_or(|until| until <= at)
+        };
+        let free = self.uninhibited().filter(is_free);
+        let highest = free.map(|alert| alert.severity).max();
+        highest.filter(|severity| *severity > Severity::Info).unwrap_or(self.severity())
+    }
+
+    fn interval(&self, severity: Severity, policy: &Policy) -> Duration {
         self.routing
             .reminder_interval
-            .unwrap_or_else(|| policy.reminders.interval(self.severity()))
+            .unwrap_or_else(|| policy.reminders.interval(severity))
     }
 
     fn remind(&mut self, at: Timestamp) {

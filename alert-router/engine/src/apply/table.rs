@@ -87,7 +87,7 @@ impl State {
         let ready_at = |target: &TargetName| {
             let target_state = self.target_states.get(target)?;
             if let Some(pending) =
-                plan::pending_or_fallback(group, target, policy, &self.target_states)
+                plan::pending_or_fallback(self, policy, group, target, self.last_event_at)
             {
                 return Some(pending.ready_at);
             }

@@ -1,8 +1,10 @@
 //! What holds an alert back, why, and until when.
 //!
-//! The state has only facts, such as when a cause has ended. `rules` computes a [`Hold`] from them,
-//! and `plan` sends a message when that is over. `words` makes the sentence.
+//! The state has only facts, such as when a cause has ended. `rules` computes each kind of [`Hold`]
+//! from them, and `alert` all that holds one alert now. The plan asks that whenever it looks for
+//! something to send. `words` makes the sentence.
 
+mod alert;
 pub(crate) mod rules;
 mod words;
 
@@ -12,6 +14,7 @@ use crate::names::{AlertRef, TargetName};
 use crate::state::waiting::{Returned, Wait};
 use crate::time::Timestamp;
 
+pub(crate) use alert::{Due, Holds, Occasion, Recipient};
 pub(crate) use words::explained_by;
 pub use words::in_past_tense;
 

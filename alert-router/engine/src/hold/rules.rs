@@ -1,9 +1,9 @@
-//! The holds of an alert, of the message that names it, and of its reminders. The longest counts.
+//! Each kind of hold by itself, with its duration. `alert` puts them together.
 
 use std::time::Duration;
 
 use super::{Hold, NO_END, Reason};
-use crate::policy::{Policy, Severity};
+use crate::policy::Policy;
 use crate::state::certainty::{END_ARRIVES, UNKNOWN_AFTER};
 use crate::state::history::STABLE_FOR;
 use crate::state::waiting::{Cause, Returned};
@@ -23,7 +23,7 @@ const AFTER_MESSAGE: Duration = Duration::from_secs(120);
 pub(crate) const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
 
 /// What holds an alert that nothing explains: it waits for a cause, or may be over.
-fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
+pub(super) fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
     let for_cause = match alert.cause {
         Cause::Wait(wait, since) => Some(Hold::new(
             Reason::Waits(wait),
@@ -48,7 +48,7 @@ fn of_cause(alert: &TrackedAlert) -> Option<Hold> {
 }
 
 /// What holds an alert because of the way in which it has come back.
-pub(crate) fn of_return(alert: &TrackedAlert, group: &Group, policy: &Policy) -> Option<Hold> {
+pub(super) fn of_return(alert: &TrackedAlert, group: &Group, policy: &Policy) -> Option<Hold> {
     let returned = alert.returned?;
     let until = match returned {
         Returned::SameStart => alert.changed_at.after(LATE_COPY_ENDS),
@@ -63,38 +63,19 @@ pub(crate) fn of_return(alert: &TrackedAlert, group: &Group, policy: &Policy) ->
     Some(Hold::new(Reason::Returned(returned), until))
 }
 
-/// What holds the first message about a group. The first of its most severe alerts brings it.
-pub(crate) fn of_first_message(
-    group: &Group,
-    target: &TargetState,
-    policy: &Policy,
-) -> Option<Hold> {
-    let severity = group.severity();
-    let most_severe = group.uninhibited().filter(|one| one.severity == severity);
-    let of_alerts = most_severe.map(of_cause).min().flatten();
-
-    // A new target gets the warnings that fire already in one message.
-    if severity == Severity::Warning && group.started_at() < target.added_at {
-        let settled_at = target.added_at.after(policy.settle);
-        return of_alerts.max(Some(Hold::new(Reason::NewTarget, settled_at)));
-    }
-    of_alerts
-}
-
-/// What holds a later message about new alerts. The first of them brings it.
-pub(crate) fn of_news<'a>(
-    news: impl Iterator<Item = &'a TrackedAlert>,
-    group: &Group,
-    policy: &Policy,
-) -> Option<Hold> {
-    let holds = news.map(|alert| of_cause(alert).max(of_return(alert, group, policy)));
-    holds.min().flatten()
-}
-
-/// What holds a warning that joins a group, besides that.
-pub(crate) fn of_joining(delivery: &DeliveryState) -> Option<Hold> {
+/// What holds a warning that joins a group whose last message has just been sent.
+pub(super) fn of_joining(delivery: &DeliveryState) -> Option<Hold> {
     let until = delivery.last_message_at()?.after(AFTER_MESSAGE);
     Some(Hold::new(Reason::AfterMessage, until))
+}
+
+/// What holds a warning that fired before its target was added, so that all share one message.
+pub(super) fn of_new_target(group: &Group, target: &TargetState, policy: &Policy) -> Option<Hold> {
+    if group.started_at() >= target.added_at {
+        return None;
+    }
+    let settled_at = target.added_at.after(policy.settle);
+    Some(Hold::new(Reason::NewTarget, settled_at))
 }
 
 /// What holds the infos that are collected from `since` on.
@@ -102,32 +83,22 @@ pub(crate) fn of_infos(since: Timestamp, policy: &Policy) -> Hold {
     Hold::new(Reason::Infos, since.after(policy.info_every))
 }
 
-/// What holds a message with a sound that is otherwise due at `due_at`. `maintenance_until` is
-/// that of all its new alerts.
-pub(crate) fn of_sound(
-    group: &Group,
-    severity: Severity,
-    maintenance_until: Option<Timestamp>,
-    due_at: Timestamp,
-    policy: &Policy,
-) -> Option<Hold> {
-    let maintenance = of_maintenance(
-        group.muting.maintenance_until.max(maintenance_until),
-        due_at,
-    );
-    if severity == Severity::Critical {
-        return maintenance;
-    }
-
-    // The maintenance may end within the quiet hours.
-    let free_at = maintenance.as_ref().map_or(due_at, |hold| hold.until);
-    let quiet_until = group.routing.quiet_until(free_at, policy);
-    maintenance.max(quiet_until.map(|until| Hold::new(Reason::QuietHours, until)))
+/// The maintenance of an alert's own host or thing, or of all that its group is about. It may be
+/// over.
+pub(super) fn of_maintenance(alert: Option<&TrackedAlert>, group: &Group) -> Option<Hold> {
+    let own = alert.and_then(|alert| alert.maintenance_until);
+    let until = own.max(group.muting.maintenance_until)?;
+    Some(Hold::new(Reason::Maintenance, until))
 }
 
-pub(crate) fn of_maintenance(until: Option<Timestamp>, at: Timestamp) -> Option<Hold> {
-    let until = until.filter(|until| *until > at)?;
-    Some(Hold::new(Reason::Maintenance, until))
+/// The silence of an alert, or of its whole group. It may be over.
+pub(super) fn of_silence(alert: Option<&TrackedAlert>, group: &Group) -> Option<Hold> {
+    let own = alert.map(|alert| alert.silenced_until).unwrap_or_default();
+    let until = own.max(group.muting.silenced_until());
+    if until.is_unset() {
+        return None;
+    }
+    Some(Hold::new(Reason::Silenced, until))
 }
 
 /// Why a person needs no reminder of a group. It has one for all its alerts, so the most severe
@@ -154,12 +125,10 @@ pub(crate) fn of_mute(alert: &TrackedAlert, group: &Group) -> Option<Hold> {
     Some(Hold::new(Reason::Muted, group.mute_of(alert)?))
 }
 
-/// Alertmanager repeats no alert that it suppresses, and without that there is no reminder.
-pub(crate) fn of_alertmanager(group: &Group, at: Timestamp) -> Option<Hold> {
-    Some(
-        match group.muting.suppression.filter(|one| one.lasts(at))? {
-            Suppression::Silenced(until) => Hold::new(Reason::Silenced, until),
-            Suppression::Inhibited => Hold::new(Reason::InhibitedInAlertmanager, NO_END),
-        },
-    )
+/// Alertmanager repeats no alert that it inhibits, and without that there is no reminder.
+pub(crate) fn of_alertmanager(group: &Group) -> Option<Hold> {
+    if group.muting.suppression != Some(Suppression::Inhibited) {
+        return None;
+    }
+    Some(Hold::new(Reason::InhibitedInAlertmanager, NO_END))
 }

@@ -12,7 +12,7 @@ use crate::partner_news::{Acknowledgement, End, MaintenanceOrder};
 use crate::plan;
 use crate::policy::{PartnerRole, Policy, Severity};
 use crate::reaction::{Firings, WatchedMessage};
-use crate::state::history::alert_hash;
+use crate::names::alert_hash;
 use crate::state::{Group, State, TargetState, TrackedAlert};
 use crate::subject::Subject;
 use crate::time::Timestamp;
@@ -256,7 +256,7 @@ fn delivery(
     group: &Group,
     target: &TargetName,
 ) -> Option<KnownDelivery> {
-    let pending = plan::pending_or_fallback(group, target, policy, &state.target_states)
+    let pending = plan::pending_or_fallback(state, policy, group, target, state.last_event_at)
         .map(|pending| pending.kind);
     let Some(sent) = group.delivery_state(target) else {
         return Some(KnownDelivery {
@@ -275,7 +275,8 @@ fn delivery(
         let is_news =
             alert.severity > Severity::Info && alert.news_revision() > sent.announced_revision;
         let needs_message = is_news || Some(alert.severity) > sent.sent_severity;
-        alert.fired_revision > sent.announced_revision && (announces || needs_message)
+        (alert.fired_revision > sent.announced_revision && (announces || needs_message))
+            || sent.withheld.contains(&alert.key)
     };
     let untold = group
         .alerts

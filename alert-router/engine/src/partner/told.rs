@@ -1,6 +1,7 @@
 //! Whether the partner has sent a notification that is pending here. Whatever is not certain counts
 //! as not sent.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::report::{KnownDelivery, KnownGroup};
@@ -11,7 +12,7 @@ use crate::partner_news::{Told, What};
 use crate::plan::Candidate;
 use crate::policy::Policy;
 use crate::state::certainty::{Ending, Reason};
-use crate::state::history::alert_hash;
+use crate::names::alert_hash;
 use crate::state::{DeliveryState, Group, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -53,6 +54,7 @@ pub(super) fn told(
                 sent_at: theirs.sent_at,
                 message,
                 thread_root: theirs.thread_root.clone(),
+                left_out: candidate.pending.left_out.clone(),
             })
         })
 }
@@ -79,6 +81,13 @@ pub(super) fn has_ended(known: &KnownGroup, group: &Group, alert: &TrackedAlert)
         || known.end.is_some_and(|end| alert.senders_start() < end.at);
     // An alert can fire again with the same start.
     began_before && (!alert.firing || group.origin.last_webhook_at < closed_at)
+}
+
+/// The alerts that a message with a sound would name.
+fn named<'a>(candidate: &'a Candidate<'_>) -> impl Iterator<Item = &'a TrackedAlert> {
+    let left_out = BTreeSet::from_iter(&candidate.pending.left_out);
+    let alerts = candidate.group.uninhibited();
+    alerts.filter(move |alert| !left_out.contains(&alert.key))
 }
 
 /// One group and one target, as the two routers have them.
@@ -109,7 +118,7 @@ impl Both<'_> {
                 Some(What::End)
             }
             Kind::Firing | Kind::Escalated | Kind::Joined
-                if is_as_severe && self.knows_unannounced() =>
+                if is_as_severe && self.knows_unannounced(candidate) =>
             {
                 announcement()
             }
@@ -137,16 +146,16 @@ impl Both<'_> {
 
     /// Whether the partner has announced the alerts that this router has not. If none is new, it
     /// must have announced all.
-    fn knows_unannounced(&self) -> bool {
-        let mut new = self
-            .group
-            .uninhibited()
-            .filter(|alert| alert.fired_revision > self.own.announced_revision)
-            .peekable();
+    fn knows_unannounced(&self, candidate: &Candidate<'_>) -> bool {
+        let is_new = |alert: &&TrackedAlert| {
+            alert.fired_revision > self.own.announced_revision
+                || self.own.withheld.contains(&alert.key)
+        };
+        let mut new = named(candidate).filter(is_new).peekable();
         if new.peek().is_some() {
             self.knows_all(new)
         } else {
-            self.knows_all(self.group.uninhibited())
+            self.knows_all(named(candidate))
         }
     }
 
@@ -173,7 +182,7 @@ impl Both<'_> {
             .reminder_interval
             .unwrap_or(policy.reminders.interval(candidate.pending.severity));
         candidate.pending.since.since(sent_at) < interval / 2
-            && self.knows_all(self.group.uninhibited())
+            && self.knows_all(named(candidate))
     }
 
     /// Only the standby leaves an edit to the other. If both did, each might rely on the other.

@@ -112,7 +112,7 @@ pub(crate) fn oldest_due(
         }
         _ => candidate.pending.since,
     };
-    let all = plan::candidates(state, policy, target, Timestamp(i64::MAX));
+    let all = plan::candidates(state, policy, target, now, Timestamp(i64::MAX));
     all.iter()
         .map(due_since)
         .filter(|since| *since <= now)

@@ -1,23 +1,25 @@
 //! A fallback is a target that is sent only what none of the others has accepted in time.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::pending::{Pending, Unaccepted, announcement, pending};
-use crate::names::TargetName;
+use super::pending::{Pending, Unaccepted, next_sound, pending, recipient};
+use crate::names::{AlertKey, TargetName};
 use crate::notification::{Digest, Kind};
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, TargetState};
+use crate::state::{Group, State};
+use crate::time::Timestamp;
 
-/// The notification about `group` that `target` must still be sent. If it is a fallback, new
-/// messages wait for the other targets. Once it was sent one, it also gets the end.
+/// The notification about `group` that `target` must still be sent, as far as is known at `now`. If
+/// it is a fallback, new messages wait for the other targets. Once it was sent one, it also gets
+/// the end.
 pub(crate) fn pending_or_fallback(
+    state: &State,
+    policy: &Policy,
     group: &Group,
     target: &TargetName,
-    policy: &Policy,
-    target_states: &BTreeMap<TargetName, TargetState>,
+    now: Timestamp,
 ) -> Option<Pending> {
-    let mut own = pending(group, target, policy, target_states.get(target)?)?;
+    let mut own = pending(recipient(state, policy, group, target, now)?)?;
     let Some(after) = group.routing.fallbacks.get(target) else {
         return Some(own);
     };
@@ -28,13 +30,16 @@ pub(crate) fn pending_or_fallback(
         _ => {}
     }
     let is_regular = |other: &&TargetName| {
-        !group.routing.fallbacks.contains_key(other) && policy.is_audible(other)
+        !group.routing.fallbacks.contains_key(other)
+            && policy.is_audible(other)
+            && group.firing().any(|alert| group.routing.leads_to(other, alert))
     };
     let mut unaccepted: Option<Unaccepted> = None;
     let mut are_all_stopped = true;
     for other in group.delivery_states.keys().filter(is_regular) {
-        let other_state = target_states.get(other)?;
-        let waiting = announcement(group, other, policy, other_state)?;
+        let to_other = recipient(state, policy, group, other, now)?;
+        let other_state = to_other.target_state;
+        let waiting = next_sound(to_other)?;
         are_all_stopped &= other_state.stop_reason.is_some();
         // What another target has announced is no news here either.
         if waiting.kind != Kind::Reminder {
@@ -72,8 +77,8 @@ pub(crate) fn pending_or_fallback(
 }
 
 /// Whether a fallback was sent the alerts and the reminder that `target` has not accepted, so that
-/// its own message makes no sound.
-pub(super) fn has_announced(group: &Group, target: &TargetName) -> bool {
+/// its own message, which has `left_out` some alerts, makes no sound.
+pub(super) fn has_announced(group: &Group, target: &TargetName, left_out: &[AlertKey]) -> bool {
     let newest = group
         .uninhibited()
         .map(|alert| alert.fired_revision)
@@ -87,5 +92,6 @@ pub(super) fn has_announced(group: &Group, target: &TargetName) -> bool {
         .filter(|fallback| *fallback != target);
     others
         .filter_map(|fallback| group.delivery_state(fallback))
+        .filter(|sent| sent.withheld.iter().all(|key| left_out.contains(key)))
         .any(|sent| sent.announced_revision >= newest)
 }

@@ -2,12 +2,12 @@
 //! reminders.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use super::news::news;
-use super::pending::next_news;
-use crate::hold::{Held, Hold, NO_END, Reason, Why, rules};
-use crate::names::{AlertKey, TargetName};
+use super::announcement;
+use super::pending::{next_news, recipient};
+use crate::hold::{Held, Hold, Holds, NO_END, Occasion, Reason, Recipient, Why, rules};
+use crate::names::AlertKey;
 use crate::policy::{Policy, Severity};
 use crate::state::waiting::{Cause, Returned};
 use crate::state::{Group, State, TrackedAlert};
@@ -21,13 +21,12 @@ pub(crate) struct HeldAlert<'a> {
     pub(crate) is_untold: bool,
 }
 
-/// The message that a target must still be sent about a group.
-struct Awaited<'a> {
-    hold: Hold,
-    /// The warnings and critical alerts that it names; `None` if it names all.
-    news: Option<BTreeSet<&'a AlertKey>>,
-    /// The infos from this revision on are new to the target.
-    sent_revision: u64,
+/// What the plan says about the alerts of a group for one target.
+struct Planned<'a> {
+    to: Recipient<'a>,
+    /// The holds of the alerts that the target must still be notified of.
+    unsent: BTreeMap<&'a AlertKey, Hold>,
+    reminders: Holds<'a>,
 }
 
 /// The alerts of a group that are held at `now`.
@@ -41,33 +40,35 @@ pub(crate) fn of_alerts<'a>(
         return Vec::new();
     }
 
-    // A fallback is not meant to be told, as long as another target takes the message.
-    let targets = || {
-        let routed = group.delivery_states.keys();
-        routed.filter(|name| {
-            policy.targets.contains_key(name) && !group.routing.fallbacks.contains_key(name)
-        })
-    };
-    let awaited = targets().filter_map(|target| awaited(state, policy, group, target, now));
-    let awaited = Vec::from_iter(awaited);
-    let of_reminders = rules::of_reminders(group, now, policy)
-        .max(rules::of_alertmanager(group, now))
-        .max(rules::of_maintenance(group.muting.maintenance_until, now));
+    // A fallback is not meant to be notified, as long as another target takes the message.
+    let mut targets = Vec::new();
+    for target in group.delivery_states.keys() {
+        if !group.routing.fallbacks.contains_key(target) {
+            targets.extend(recipient(state, policy, group, target, now).map(planned));
+        }
+    }
 
     let mut held = Vec::new();
     for alert in group.firing() {
-        let naming = awaited.iter().filter(|message| message.names(alert));
+        let is_routed = |one: &&Planned<'_>| group.routing.leads_to(one.to.target, alert);
+        let routed = Vec::from_iter(targets.iter().filter(is_routed));
+
         // The longest hold of all targets counts, and a target that fails only after that.
-        let of_message = naming
-            .map(|message| &message.hold)
+        let of_message = routed
+            .iter()
+            .filter_map(|one| one.unsent.get(&alert.key))
             .max_by_key(|hold| (hold.why() != Why::Delivery, hold.until))
             .cloned();
         let untold = of_inhibition(alert)
             .or(of_message)
-            .or_else(|| without_message(alert, group, targets(), now));
+            .or_else(|| without_message(alert, group, &routed, now));
 
         let is_untold = untold.is_some();
-        let hold = untold.or_else(|| of_reminders.clone().max(rules::of_mute(alert, group)));
+        let hold = untold.or_else(|| {
+            let of_targets = routed.iter().filter_map(|one| one.reminders.by_person(alert));
+            let lasting = of_targets.filter(|hold| hold.until > now).max();
+            lasting.max(rules::of_alertmanager(group))
+        });
         held.extend(hold.map(|hold| HeldAlert {
             alert,
             hold,
@@ -101,44 +102,44 @@ pub(crate) fn of_group(
     Some(first.hold.in_words(state, policy, now))
 }
 
-/// The next message with a sound, or else the next digest of infos.
-fn awaited<'a>(
-    state: &State,
-    policy: &Policy,
-    group: &'a Group,
-    target: &TargetName,
-    now: Timestamp,
-) -> Option<Awaited<'a>> {
-    let target_state = state.target_states.get(target)?;
-    let pending = next_news(group, target, policy, target_state)?;
-    let sent_revision = group
-        .delivery_state(target)
-        .map_or(0, |to| to.sent_revision);
+/// Asks the plan for the next message with a sound, or else for the next digest of infos.
+fn planned(to: Recipient<'_>) -> Planned<'_> {
+    let mut planned = Planned {
+        to,
+        unsent: BTreeMap::new(),
+        reminders: Holds::new(to, Occasion::Reminder),
+    };
+    let Some(pending) = next_news(to) else {
+        return planned;
+    };
 
-    let hold = pending.hold.filter(|hold| hold.until > now);
-    let hold = hold.unwrap_or_else(|| {
-        let next_try = pending.ready_at.max(target_state.not_before);
-        let until = if next_try > now { next_try } else { NO_END };
-        Hold::new(Reason::Unsent(target.clone()), until)
+    let of_message = pending.hold.filter(|hold| hold.until > to.now);
+    let of_message = of_message.unwrap_or_else(|| {
+        let next_try = pending.ready_at.max(to.target_state.not_before);
+        let until = if next_try > to.now { next_try } else { NO_END };
+        Hold::new(Reason::Unsent(to.target.clone()), until)
     });
 
-    let mut named = None;
-    if sent_revision > 0 {
-        let alerts = news(group, pending.announced);
-        named = Some(alerts.into_iter().map(|alert| &alert.key).collect());
+    // An alert that shares the message goes with it, whatever its own wait is.
+    let mut left_out = pending.left_out;
+    left_out.sort_unstable();
+    for one in announcement::waiting(to) {
+        if !matches!(one.occasion, Occasion::First | Occasion::Joins) {
+            continue;
+        }
+        let hold = match one.due.hold {
+            Some(own) if left_out.binary_search(&one.alert.key).is_ok() => own,
+            _ => of_message.clone(),
+        };
+        planned.unsent.insert(&one.alert.key, hold);
     }
-    Some(Awaited {
-        hold,
-        news: named,
-        sent_revision,
-    })
-}
-
-impl Awaited<'_> {
-    fn names(&self, alert: &TrackedAlert) -> bool {
-        let is_new_info = alert.severity == Severity::Info && alert.is_unsent(self.sent_revision);
-        is_new_info || (self.news.as_ref()).is_none_or(|news| news.contains(&alert.key))
+    let sent_revision = to.delivery.sent_revision;
+    for alert in to.group.firing() {
+        if alert.severity == Severity::Info && (sent_revision == 0 || alert.is_unsent(sent_revision)) {
+            planned.unsent.insert(&alert.key, of_message.clone());
+        }
     }
+    planned
 }
 
 fn of_inhibition(alert: &TrackedAlert) -> Option<Hold> {
@@ -151,17 +152,17 @@ fn of_inhibition(alert: &TrackedAlert) -> Option<Hold> {
 }
 
 /// Why an alert that no message will name has not rung; `None` if it has.
-fn without_message<'a>(
+fn without_message(
     alert: &TrackedAlert,
     group: &Group,
-    targets: impl Iterator<Item = &'a TargetName>,
+    routed: &[&Planned<'_>],
     now: Timestamp,
 ) -> Option<Hold> {
-    let mut targets = targets.peekable();
-    if targets.peek().is_none() {
+    if routed.is_empty() {
         return Some(Hold::new(Reason::NoRoute, NO_END));
     }
-    let deliveries = Vec::from_iter(targets.filter_map(|target| group.delivery_state(target)));
+    let deliveries = routed.iter().filter_map(|one| group.delivery_state(one.to.target));
+    let deliveries = Vec::from_iter(deliveries);
 
     if deliveries.iter().any(|to| to.given_up) && alert.fired_revision > group.revisions.heard {
         let retry_at = group.reminder.refused.map(|refused| refused.retry_at);

@@ -1,14 +1,18 @@
 //! Decides what a target is sent next: selects the most important notification, and makes it.
 //!
 //! `pending` finds what a target must still be sent about one group, `news` which of its alerts are
-//! new, `fallback` lets some targets wait for others, and `retry` says when a failed notification
-//! is sent again. `held` says from the same plan what holds each alert.
+//! new, and `announcement` when they make a sound. `fallback` lets some targets wait for others,
+//! and `retry` says when a failed notification is sent again.
+//! `held` says from the same plan what holds each alert.
 
+mod announcement;
 mod fallback;
 pub(crate) mod held;
 mod news;
 mod pending;
 pub(crate) mod retry;
+
+use std::collections::BTreeSet;
 
 use crate::names::{AttemptId, GroupId, TargetName, hash};
 use crate::notification::{Digest, Kind, Notification, NotifiedGroup};
@@ -41,7 +45,7 @@ pub(crate) fn due_since(
     target: &TargetName,
     now: Timestamp,
 ) -> Vec<Timestamp> {
-    let all = candidates(state, policy, target, Timestamp(i64::MAX));
+    let all = candidates(state, policy, target, now, Timestamp(i64::MAX));
     all.into_iter()
         .map(|candidate| candidate.pending.since)
         .filter(|since| *since <= now)
@@ -81,17 +85,19 @@ pub(crate) fn next_of(
     if wait_until > now {
         return Next::WaitUntil(wait_until);
     }
-    let mut pending = candidates(state, policy, target, now);
+    let mut pending = candidates(state, policy, target, now, now);
     if pending.iter().any(Candidate::is_info) {
         // A digest of infos also contains those that could still wait.
-        pending = candidates(state, policy, target, Timestamp(i64::MAX));
+        pending = candidates(state, policy, target, now, Timestamp(i64::MAX));
     }
     // What is left out may be followed by something that is not ready yet.
     let mut later = state
         .unsent(target)
         .map(|(ready_at, ..)| ready_at)
         .find(|ready_at| *ready_at > now);
-    let all = pending.len();
+    // The index does not know that a notification which was due has met the quiet hours since.
+    let ready_times = pending.iter().map(|candidate| candidate.pending.ready_at);
+    later = ready_times.filter(|at| *at > now).chain(later).min();
     pending.retain(|candidate| {
         let from = turn(candidate);
         later = later
@@ -100,11 +106,7 @@ pub(crate) fn next_of(
             .min();
         from.is_some_and(|from| from <= now)
     });
-    // If something was left out for its turn, the worker must ask again without an event.
-    let otherwise = match later {
-        Some(later) if pending.len() < all => Next::WaitUntil(later),
-        _ => Next::Idle,
-    };
+    let otherwise = later.map_or(Next::Idle, Next::WaitUntil);
     select(pending, target_state, now, max_single)
         .and_then(|(kind, selected)| compose(kind, selected, policy, target, target_state, now))
         .map_or(otherwise, |notification| {
@@ -112,11 +114,13 @@ pub(crate) fn next_of(
         })
 }
 
-/// The notifications for a target that may be sent by `until`.
+/// The notifications for a target as they are at `now`. All that may be sent by `until` are among
+/// them.
 pub(crate) fn candidates<'a>(
     state: &'a State,
     policy: &Policy,
     target: &TargetName,
+    now: Timestamp,
     until: Timestamp,
 ) -> Vec<Candidate<'a>> {
     let ready = state
@@ -124,7 +128,7 @@ pub(crate) fn candidates<'a>(
         .take_while(|(ready_at, ..)| *ready_at <= until);
     ready
         .filter_map(|(_, id, group)| {
-            let pending = pending_or_fallback(group, target, policy, &state.target_states)?;
+            let pending = pending_or_fallback(state, policy, group, target, now)?;
             Some(Candidate { id, group, pending })
         })
         .collect()
@@ -302,7 +306,7 @@ fn compose(
     };
     let was_announced = candidates
         .iter()
-        .all(|candidate| fallback::has_announced(candidate.group, target));
+        .all(|candidate| fallback::has_announced(candidate.group, target, &candidate.pending.left_out));
     let mut notification = Notification {
         attempt: AttemptId {
             target: target.clone(),
@@ -397,24 +401,35 @@ fn notified_group(
         announced,
         ..
     } = candidate.pending;
-    let news = if own_kind.is_new_alert() && announced > 0 {
-        news(group, announced)
-    } else {
-        Vec::new()
-    };
-    let news: Vec<_> = news.into_iter().map(|alert| alert.key.clone()).collect();
-    let alerts = match (is_short && has_main_message, news.as_slice()) {
+    let left_out = BTreeSet::from_iter(&candidate.pending.left_out);
+
+    let mut named = Vec::new();
+    if own_kind.is_new_alert() && announced > 0 {
+        let news = news(group, announced, &delivery.withheld);
+        named.extend(news.into_iter().map(|alert| alert.key.clone()));
+        named.retain(|key| !left_out.contains(key));
+    }
+    let mut alerts = match (is_short && has_main_message, named.as_slice()) {
         (true, [one]) => vec![one.clone()],
         (true, _) => Vec::new(),
         (false, _) => group.unsent_alerts(delivery.sent_revision),
     };
+    alerts.retain(|key| !left_out.contains(key));
+
+    // The alerts that are left out must still raise the severity when their turn comes.
+    let mut severity = group.severity();
+    if !left_out.is_empty() {
+        let shown = group.uninhibited().filter(|one| !left_out.contains(&one.key));
+        severity = shown.map(|alert| alert.severity).max().unwrap_or(severity);
+    }
     NotifiedGroup {
         group: candidate.id.clone(),
         episode: group.episode.number,
         revision: group.revisions.latest,
-        severity: group.severity(),
+        severity,
         alerts,
-        news,
+        news: named,
+        left_out: candidate.pending.left_out.clone(),
         unknown: group.unknown_since().is_some(),
     }
 }
@@ -447,12 +462,9 @@ fn seed(
     let [episode, revision] = [group.episode.number, revision].map(|number| number.to_string());
     // A group that was forgotten counts its episodes and revisions from the start again.
     let opened_at = group.episode.opened_at.0.to_string();
-    hash([
-        target.0.as_str(),
-        &first.id.0,
-        &episode,
-        &opened_at,
-        &format!("{kind:?}"),
-        &revision,
-    ])
+    let kind = format!("{kind:?}");
+    let parts = [&target.0, &first.id.0, &episode, &opened_at, &kind, &revision];
+    // Alerts that were withheld may follow one by one, without another revision.
+    let withheld = delivery.withheld.iter().map(|key| &key.fingerprint);
+    hash(parts.into_iter().chain(withheld).map(String::as_str))
 }

@@ -2,21 +2,20 @@
 //! target's delivery state.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 use std::time::Duration;
 
-use super::news::news;
-use crate::hold::{self, Hold, Why, rules};
-use crate::names::TargetName;
+use super::announcement::{self, SHORT_WAIT};
+use crate::hold::{self, Hold, Holds, Occasion, Recipient, Why, rules};
+use crate::names::{AlertKey, TargetName};
 use crate::notification::{Digest, Kind};
-use crate::policy::{Capabilities, Policy, Severity, Target};
+use crate::policy::{Capabilities, Policy, Severity};
 use crate::state::target::DeliveryState;
-use crate::state::{Group, TargetState, TrackedAlert};
+use crate::state::{Group, State, TargetState, TrackedAlert};
 use crate::time::Timestamp;
 
 /// The shortest time between two edits of a message.
 const EDIT_INTERVAL: Duration = Duration::from_secs(5);
-/// If a new message waits no longer than this, the main message is not edited before it.
-const SHORT_WAIT: Duration = Duration::from_secs(10);
 /// A message of this age is edited only if an alert began to fire or ended, because Discord limits
 /// such edits (error 30046).
 const OLD_MESSAGE: Duration = Duration::from_secs(3600);
@@ -44,8 +43,8 @@ pub(crate) struct Pending {
     pub(crate) send_separately: bool,
     /// What holds its alerts longest. That may be over.
     pub(crate) hold: Option<Hold>,
-    /// Until when a person works on all that it is about, while other alerts of its group fire.
-    pub(super) maintenance_until: Option<Timestamp>,
+    /// The alerts that are held longer, and that the message leaves out.
+    pub(crate) left_out: Vec<AlertKey>,
     /// Why a fallback is sent it.
     pub(crate) unaccepted: Option<Unaccepted>,
     /// The new message that is sent only after this edit: when it is due, and its priority.
@@ -82,7 +81,7 @@ impl Pending {
             failures: 0,
             send_separately: false,
             hold: None,
-            maintenance_until: None,
+            left_out: Vec::new(),
             unaccepted: None,
             followed_by: None,
         }
@@ -98,10 +97,10 @@ impl Pending {
         }
     }
 
-    /// Whether it waits for the end of the quiet hours or of a maintenance.
+    /// Whether it waits for the end of the quiet hours, a maintenance, a silence or a mute.
     pub(super) fn is_put_off(&self) -> bool {
         let why = self.hold.as_ref().map(Hold::why);
-        matches!(why, Some(Why::Maintenance | Why::QuietHours))
+        matches!(why, Some(Why::Maintenance | Why::QuietHours | Why::Muted))
     }
 
     /// The priority. `open` says whether the group still fires.
@@ -119,102 +118,80 @@ impl Pending {
     }
 }
 
-/// The notification about `group` that `target` must still be sent; `None` if there is none.
-pub(crate) fn pending(
-    group: &Group,
-    target: &TargetName,
-    policy: &Policy,
-    target_state: &TargetState,
-) -> Option<Pending> {
-    find(group, target, policy, target_state, true)
+/// The delivery state of a target that was sent nothing about an episode.
+static NOTHING_SENT: LazyLock<DeliveryState> = LazyLock::new(DeliveryState::default);
+
+/// A group with one of its targets; `None` if no route has led there, or the target is unknown.
+pub(super) fn recipient<'a>(
+    state: &'a State,
+    policy: &'a Policy,
+    group: &'a Group,
+    target: &'a TargetName,
+    now: Timestamp,
+) -> Option<Recipient<'a>> {
+    if !policy.targets.contains_key(target) || !group.delivery_states.contains_key(target) {
+        return None;
+    }
+    Some(Recipient {
+        group,
+        target,
+        target_state: state.target_states.get(target)?,
+        delivery: group.delivery_state(target).unwrap_or(&NOTHING_SENT),
+        policy,
+        now,
+    })
 }
 
-/// The message with a sound that `target` must still be sent, also if an edit comes before it.
-pub(super) fn announcement(
-    group: &Group,
-    target: &TargetName,
-    policy: &Policy,
-    target_state: &TargetState,
-) -> Option<Pending> {
-    find(group, target, policy, target_state, false).filter(|pending| pending.kind.is_new_alert())
+/// The notification that a target must still be sent about a group; `None` if there is none.
+pub(super) fn pending(to: Recipient<'_>) -> Option<Pending> {
+    find(to, true)
+}
+
+/// The message with a sound that a target must still be sent, also if an edit comes before it.
+pub(super) fn next_sound(to: Recipient<'_>) -> Option<Pending> {
+    find(to, false).filter(|pending| pending.kind.is_new_alert())
 }
 
 /// The message that will name the new alerts of a group: one with a sound, or a digest of infos.
-pub(crate) fn next_news(
-    group: &Group,
-    target: &TargetName,
-    policy: &Policy,
-    target_state: &TargetState,
-) -> Option<Pending> {
-    let with_sound = announcement(group, target, policy, target_state);
-    if with_sound.is_some() || group.severity() > Severity::Info {
+pub(super) fn next_news(to: Recipient<'_>) -> Option<Pending> {
+    let with_sound = next_sound(to);
+    if with_sound.is_some() || to.group.severity() > Severity::Info {
         return with_sound;
     }
-    pending(group, target, policy, target_state)
-        .filter(|pending| pending.kind == Kind::Digest(Digest::Infos))
+    pending(to).filter(|pending| pending.kind == Kind::Digest(Digest::Infos))
 }
 
-fn find(
-    group: &Group,
-    target: &TargetName,
-    policy: &Policy,
-    target_state: &TargetState,
-    with_edits: bool,
-) -> Option<Pending> {
-    let &Target { can, silent, .. } = policy.targets.get(target)?;
-    // No route leads from this group to the target.
-    if !group.delivery_states.contains_key(target) {
-        return None;
-    }
-    let nothing_sent = DeliveryState::default();
-    let delivery = group.delivery_state(target).unwrap_or(&nothing_sent);
-    let hold = |pending| {
-        if silent || group.is_notice() {
-            pending
-        } else {
-            hold(pending, group, policy)
-        }
-    };
+fn find(to: Recipient<'_>, with_edits: bool) -> Option<Pending> {
+    let Recipient {
+        group,
+        target,
+        delivery,
+        ..
+    } = to;
+    let can = to.policy.targets.get(target)?.can;
+
     let mut pending = match (delivery.sent_revision > 0, group.episode.open) {
         // The message about the alert that explains it is enough, unless an earlier one may have
         // arrived and needs an end.
         (false, open) if group.is_inhibited() && (open || !group.may_have_reached(target)) => None,
-        (false, true) => first_message(group, policy, target_state).map(hold),
-        (false, false) => resolved_before_sent(group, target, policy).map(hold),
-        (true, true) if !with_edits => new_message(group, delivery, policy, false).map(hold),
-        (true, true) => update(group, delivery, can, policy, hold),
-        (true, false) => end(group, delivery, can, policy),
+        (false, true) => first_message(to),
+        (false, false) => resolved_before_sent(to),
+        (true, true) if !with_edits => new_message(to, false),
+        (true, true) => update(to, can),
+        (true, false) => end(to, can),
     }?;
+
     if !group.episode.open {
         let for_hosts = group.episode.end_waits_until.unwrap_or_default();
         pending.ready_at = pending.ready_at.max(for_hosts);
     }
     pending.main_message &= can.edit;
     pending.since = pending.since.max(pending.ready_at);
-    pending.ready_at = pending.ready_at.max(retry_at(delivery, target_state));
+    pending.ready_at = pending.ready_at.max(retry_at(delivery, to.target_state));
     pending.announced = delivery.announced_revision;
     pending.failures = delivery.failures.count;
     pending.send_separately = delivery.failures.send_separately;
     Some(pending)
-}
-
-/// Lets a new message wait until the maintenance of its host has ended, and a message that is not
-/// critical until the quiet hours have.
-fn hold(pending: Pending, group: &Group, policy: &Policy) -> Pending {
-    let is_new = pending.kind.is_new_alert() || pending.kind == Kind::ResolvedLate;
-    // What makes no sound, such as a digest of info alerts, need not wait.
-    if !is_new {
-        return pending;
-    }
-    let due_at = pending.since.max(pending.ready_at);
-    let hold = rules::of_sound(
-        group,
-        pending.severity,
-        pending.maintenance_until,
-        due_at,
-        policy,
-    );
-    pending.held_by(hold)
 }
 
 /// When a failed notification may be retried: at once if the target has recovered since.
@@ -233,21 +210,35 @@ fn retry_at(delivery: &DeliveryState, target_state: &TargetState) -> Timestamp {
 }
 
 /// The group fires, and nothing was sent about it yet.
-fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> Option<Pending> {
-    let severity = group.severity();
-    if severity == Severity::Info && !group.is_notice() {
-        return Some(info_digest(group.episode.opened_at, policy));
+fn first_message(to: Recipient<'_>) -> Option<Pending> {
+    let group = to.group;
+    if group.severity() > Severity::Info || group.is_notice() {
+        return new_message(to, true);
     }
-    let message = Pending {
-        main_message: true,
-        ..Pending::new(Kind::Firing, severity, group.episode.opened_at)
-    };
-    Some(message.held_by(rules::of_first_message(group, target_state, policy)))
+    if is_unrouted(to) {
+        return None;
+    }
+    Some(info_digest(group.episode.opened_at, to.policy))
+}
+
+/// Whether no route sends any alert of the group to the target now.
+fn is_unrouted(to: Recipient<'_>) -> bool {
+    let Recipient { group, target, .. } = to;
+    let mut alerts = group.alerts.iter();
+    group.routing.unrouted.contains_key(target)
+        && !alerts.any(|alert| group.routing.leads_to(target, alert))
 }
 
 /// The group was resolved before anything was sent about it. What ends during a maintenance is part
-/// of the work, and so is the info about a reboot that only outlasts it.
-fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> Option<Pending> {
+/// of the work, and so is the info about a reboot that only outlasts it. What ends behind a silence
+/// needs no message either.
+fn resolved_before_sent(to: Recipient<'_>) -> Option<Pending> {
+    let Recipient {
+        group,
+        target,
+        policy,
+        ..
+    } = to;
     let ends = group.alerts.iter().map(TrackedAlert::end_reported_at);
     let ended_at = ends.max().flatten().or(group.episode.closed_at);
     let has_outlasted = group.episode.peak_severity == Severity::Info
@@ -256,23 +247,28 @@ fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> 
             .alerts
             .iter()
             .all(|alert| group.outlasted_maintenance(alert));
-    if (group.muting.maintenance_until > ended_at || has_outlasted)
-        && !group.may_have_reached(target)
-    {
+    let was_silenced = |alert: &TrackedAlert| {
+        let until = alert.silenced_until.max(group.muting.silenced_until());
+        Some(until) > alert.end_reported_at().or(ended_at)
+    };
+    let needs_no_message = group.muting.maintenance_until > ended_at
+        || has_outlasted
+        || is_unrouted(to)
+        || (!group.alerts.is_empty() && group.alerts.iter().all(was_silenced));
+    if needs_no_message && !group.may_have_reached(target) {
         return None;
     }
     if group.episode.peak_severity == Severity::Info && !group.is_notice() {
         return Some(info_digest(group.episode.opened_at, policy));
     }
-    let pending = Pending::new(
-        Kind::ResolvedLate,
-        group.episode.peak_severity,
-        group.episode.opened_at,
-    );
-    Some(Pending {
+
+    let severity = group.episode.peak_severity;
+    let due = Holds::new(to, Occasion::First).of_group(severity, group.episode.opened_at);
+    let message = Pending {
         main_message: true,
-        ..pending
-    })
+        ..Pending::new(Kind::ResolvedLate, severity, due.since)
+    };
+    Some(message.held_by(due.hold))
 }
 
 fn info_digest(since: Timestamp, policy: &Policy) -> Pending {
@@ -282,22 +278,23 @@ fn info_digest(since: Timestamp, policy: &Policy) -> Pending {
 
 /// Info alerts that the target was not sent yet. They are collected from the first of them on,
 /// however old their group is.
-fn new_infos(group: &Group, delivery: &DeliveryState, policy: &Policy) -> Option<Pending> {
+fn new_infos(to: Recipient<'_>) -> Option<Pending> {
+    let group = to.group;
     // The message of the alert that explains them lists them.
     if group.is_inhibited() {
         return None;
     }
     let unsent: BTreeSet<_> = group
-        .unsent_alerts(delivery.sent_revision)
+        .unsent_alerts(to.delivery.sent_revision)
         .into_iter()
         .collect();
     let first = group
         .alerts
         .iter()
-        .filter(|alert| unsent.contains(&alert.key))
+        .filter(|alert| unsent.contains(&alert.key) && group.routing.leads_to(to.target, alert))
         .map(|alert| alert.changed_at)
         .min();
-    first.map(|since| info_digest(since, policy))
+    first.map(|since| info_digest(since, to.policy))
 }
 
 /// Whether the group has no message of its own. It gets a silent one if a more severe alert joins
@@ -309,15 +306,12 @@ fn was_only_in_digests(group: &Group, delivery: &DeliveryState) -> bool {
 }
 
 /// The group still fires, and the target was sent a message about it.
-fn update(
-    group: &Group,
-    delivery: &DeliveryState,
-    can: Capabilities,
-    policy: &Policy,
-    hold: impl Fn(Pending) -> Pending,
-) -> Option<Pending> {
+fn update(to: Recipient<'_>, can: Capabilities) -> Option<Pending> {
+    let Recipient {
+        group, delivery, ..
+    } = to;
     if group.severity() == Severity::Info && was_only_in_digests(group, delivery) {
-        return new_infos(group, delivery, policy);
+        return new_infos(to);
     }
     let edit = if can.edit {
         edit_or_repost(group, delivery)
@@ -325,7 +319,7 @@ fn update(
         data_message(group, delivery)
     };
     let is_main = can.edit && delivery.main_message.is_none();
-    match new_message(group, delivery, policy, is_main).map(hold) {
+    match new_message(to, is_main) {
         // While the new message is held back, the main message is edited.
         Some(message) if message.ready_at.since(message.since) > SHORT_WAIT => {
             let followed_by = Some((message.ready_at, message.priority(group.episode.open)));
@@ -340,102 +334,24 @@ fn update(
     }
 }
 
-/// A new message with a sound: the severity rose, an alert joined, or a reminder is due.
-fn new_message(
-    group: &Group,
-    delivery: &DeliveryState,
-    policy: &Policy,
-    main_message: bool,
-) -> Option<Pending> {
-    if group.is_inhibited() {
+/// A new message with a sound: the first one, or the severity rose, an alert joined, or a reminder
+/// is due.
+fn new_message(to: Recipient<'_>, main_message: bool) -> Option<Pending> {
+    if to.group.is_inhibited() {
         return None;
     }
-    let severity = group.severity();
-    let announced = delivery.announced_revision;
-    let news = news(group, announced);
-    // It stands in for a reminder that is due, and that must not wait for the work on another
-    // alert.
-    let is_reminder_due = group.reminder.revision > announced;
-    let mut maintenance_until = None;
-    if !is_reminder_due {
-        let maintenances = news.iter().map(|alert| alert.maintenance_until);
-        maintenance_until = maintenances.min().flatten();
-    }
+    let next = announcement::next(to)?;
 
-    if Some(severity) > delivery.sent_severity {
-        let kind = if main_message {
-            Kind::Firing
-        } else {
-            Kind::Escalated
-        };
-        return Some(Pending {
-            main_message,
-            maintenance_until,
-            ..about(kind, severity, group, &news, policy)
-        });
-    }
-    // A reminder stays due until a message with a sound has followed it.
-    let reminder = if is_reminder_due {
-        let since = group
-            .reminder
-            .due_since
-            .unwrap_or(group.revisions.changed_at);
-        Some(Pending::new(Kind::Reminder, severity, since))
-    } else {
-        None
+    let kind = match next.kind {
+        Kind::Escalated if main_message => Kind::Firing,
+        kind => kind,
     };
-    let message = match news.iter().map(|alert| alert.severity).max() {
-        worst if group.revisions.reopened > announced => Some(about(
-            Kind::Joined,
-            worst.unwrap_or(severity),
-            group,
-            &news,
-            policy,
-        )),
-        Some(Severity::Critical) => Some(about(
-            Kind::Joined,
-            Severity::Critical,
-            group,
-            &news,
-            policy,
-        )),
-        Some(worst) => {
-            let joined = about(Kind::Joined, worst, group, &news, policy)
-                .held_by(rules::of_joining(delivery));
-            // A reminder names the warnings too. It does not wait for them, and does not lose its
-            // severity to them.
-            let reminder =
-                reminder.filter(|reminder| worst < severity || reminder.since < joined.ready_at);
-            reminder.or(Some(joined))
-        }
-        None => reminder,
-    };
-    message.map(|message| Pending {
+    let message = Pending {
         main_message,
-        maintenance_until,
-        ..message
-    })
-}
-
-/// A message about new alerts. Those of its severity decide since when it is due, and until when it
-/// is held back.
-fn about(
-    kind: Kind,
-    severity: Severity,
-    group: &Group,
-    news: &[&TrackedAlert],
-    policy: &Policy,
-) -> Pending {
-    let alerts = || {
-        news.iter()
-            .copied()
-            .filter(|alert| alert.severity >= severity)
+        left_out: next.left_out,
+        ..Pending::new(kind, next.severity, next.due.since)
     };
-    let since = alerts()
-        .map(|alert| alert.changed_at)
-        .min()
-        .unwrap_or(group.revisions.changed_at);
-    Pending::new(kind, severity, since).held_by(rules::of_news(alerts(), group, policy))
+    Some(message.held_by(next.due.hold))
 }
 
 /// A silent message in place of an edit, if the group became unknown or data is back.
@@ -487,14 +403,12 @@ fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
 }
 
 /// The group is resolved, and the target was sent a message about it.
-fn end(
-    group: &Group,
-    delivery: &DeliveryState,
-    can: Capabilities,
-    policy: &Policy,
-) -> Option<Pending> {
+fn end(to: Recipient<'_>, can: Capabilities) -> Option<Pending> {
+    let Recipient {
+        group, delivery, ..
+    } = to;
     if was_only_in_digests(group, delivery) {
-        return new_infos(group, delivery, policy);
+        return new_infos(to);
     }
     if can.edit && delivery.main_message.is_some() {
         if group.revisions.state > delivery.sent_revision

@@ -34,6 +34,13 @@ impl QuietHours {
         let clock_change = zone.local_secs(end) - zone.local_secs(at) - i64::from(remaining);
         Some(end.shifted(-1000 * clock_change))
     }
+
+    /// The end of the quiet hours that began last before `at`, whether or not they are over.
+    pub(crate) fn latest_end(self, at: Timestamp, zone: &Zone) -> Option<Timestamp> {
+        let since_end = (zone.second_of_day(at) + DAY - self.until % DAY) % DAY;
+        let last_second = Timestamp::from_secs(at.secs() - i64::from(since_end) - 1);
+        self.end(at, zone).or(self.end(last_second, zone))
+    }
 }
 
 #[cfg(test)]

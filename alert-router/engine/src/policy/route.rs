@@ -51,6 +51,14 @@ pub struct RouteMatch {
     pub quiet_hours: Option<QuietHours>,
 }
 
+impl RouteMatch {
+    /// Whether the route has this target, also as a fallback.
+    pub(crate) fn names(&self, target: &TargetName) -> bool {
+        let fallbacks = self.fallback.iter().flat_map(|fallback| &fallback.targets);
+        self.targets.iter().chain(fallbacks).any(|one| one == target)
+    }
+}
+
 impl Policy {
     /// The routes that alerts with these labels take, in the order of the tree. There is at least
     /// one, which may have no targets.

@@ -29,7 +29,9 @@ mod push;
 pub(crate) mod report;
 mod unknown;
 
+use std::borrow::Cow;
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use crate::describe;
 use crate::describe::causes::Causes;
@@ -62,7 +64,7 @@ pub struct Draft {
 impl Draft {
     /// Collects the content of a notification.
     pub(crate) fn new(state: &State, policy: &Policy, notification: &Notification) -> Self {
-        let content = collect_content(state, policy, notification);
+        let content = collect_content(&without_left_out(state, notification), policy, notification);
         let mentions = if content.resolved {
             Mentions::default()
         } else {
@@ -104,6 +106,22 @@ impl Draft {
     pub fn chat(&self) -> ChatMessage {
         chat::render(&self.content, &self.notification)
     }
+}
+
+/// The state as a notification shows it. A copy shares the groups that do not change.
+fn without_left_out<'a>(state: &'a State, notification: &Notification) -> Cow<'a, State> {
+    let mut shown = Cow::Borrowed(state);
+    for notified in &notification.groups {
+        if !notified.left_out.is_empty()
+            && let Some(mut group) = shown.to_mut().groups.remove(&notified.group)
+        {
+            let left_out = BTreeSet::from_iter(&notified.left_out);
+            group.alerts.retain(|alert| !left_out.contains(&alert.key));
+            group.episode.peak_severity = notified.severity;
+            shown.to_mut().groups.insert(notified.group.clone(), group);
+        }
+    }
+    shown
 }
 
 /// The content of a notification: a digest of its groups, or its only group.
@@ -188,7 +206,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
     let open = state
         .groups
         .iter()
-        .filter(|(_, group)| group.episode.open && !group.is_notice());
+        .filter(|(_, group)| group.episode.open && !group.is_notice() && !is_dropped(group, policy));
     let causes = Causes::new(state);
     let mut groups: Vec<FiringGroup> = open
         .map(|(id, group)| {
@@ -223,6 +241,14 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
         .collect();
     groups.sort_by_key(|group| (Reverse(group.severity), group.since));
     groups
+}
+
+/// Whether a route drops all alerts of a group, which fired before that route was written.
+fn is_dropped(group: &Group, policy: &Policy) -> bool {
+    let mut alerts = group.firing().peekable();
+    !group.routing.unrouted.is_empty()
+        && alerts.peek().is_some()
+        && alerts.all(|alert| policy.drops(&alert.labels.to_labels()))
 }
 
 /// The group whose message lists all of another one. It has no cause itself.

@@ -171,6 +171,30 @@ impl Group {
             && AlertKind::OftenPlanned.fits(&alert.labels)
     }
 
+    /// Of the alerts that a message has left out, those that `target` has not been notified of.
+    pub(crate) fn new_among(&self, left_out: &[AlertKey], target: &TargetName) -> BTreeSet<AlertKey> {
+        if left_out.is_empty() {
+            return BTreeSet::new();
+        }
+        let delivery = self.delivery_state(target);
+        let is_new = |alert: &&TrackedAlert| {
+            delivery.is_none_or(|sent| {
+                alert.news_revision() > sent.announced_revision || sent.withheld.contains(&alert.key)
+            })
+        };
+        let alerts = self.firing_among(left_out).into_iter().filter(is_new);
+        alerts.map(|alert| alert.key.clone()).collect()
+    }
+
+    /// Records that a person has taken back what held some of the firing alerts.
+    pub(crate) fn release(&mut self, at: Timestamp, was_held: impl Fn(&Self, &TrackedAlert) -> bool) {
+        for index in 0..self.alerts.len() {
+            if self.alerts[index].firing && was_held(self, &self.alerts[index]) {
+                self.alerts[index].released_at = at;
+            }
+        }
+    }
+
     /// Since when a person works on all alerts that fire: none of them began later.
     pub(crate) fn acknowledged_at(&self) -> Option<Timestamp> {
         let since = self.muting.acknowledgement.since?;

@@ -1,14 +1,15 @@
 //! The parts of a group besides its alerts and deliveries. The names for serde are the keys of a
 //! checkpoint.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use super::period::Period;
+use super::tracked_alert::TrackedAlert;
 use crate::labels::packed::packed_bytes;
-use crate::names::{DeliveryId, TargetName};
+use crate::names::{DeliveryId, TargetName, alert_hash};
 use crate::partner_news::{Acknowledgement, End};
 use crate::policy::{Policy, QuietHours, RouteMatch, Severity};
 use crate::suppression::Suppression;
@@ -193,7 +194,7 @@ impl Reminder {
     }
 }
 
-/// What the routes of a group's alerts set, besides the targets.
+/// What the routes say about a group's alerts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Routing {
     pub(crate) reminder_interval: Option<Duration>,
@@ -201,6 +202,10 @@ pub(crate) struct Routing {
     /// The targets that are sent an alert only if none of the others has accepted it for this time.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) fallbacks: BTreeMap<TargetName, Duration>,
+    /// For each target of the group, the alerts that no route sends there, by the hash of their
+    /// fingerprint.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) unrouted: BTreeMap<TargetName, BTreeSet<u64>>,
 }
 
 impl Routing {
@@ -217,16 +222,21 @@ impl Routing {
         self.quiet_hours = self.quiet_hours.or(route.quiet_hours);
     }
 
+    /// Whether a route sends an alert to one of the group's targets.
+    pub(crate) fn leads_to(&self, target: &TargetName, alert: &TrackedAlert) -> bool {
+        self.unrouted
+            .get(target)
+            .is_none_or(|alerts| !alerts.contains(&alert_hash(&alert.key.fingerprint)))
+    }
+
     /// How often a warning that lasts gets a reminder.
     pub(crate) fn warning_interval(&self, policy: &Policy) -> Duration {
         self.reminder_interval.unwrap_or(policy.reminders.warning)
     }
 
-    /// The end of the quiet hours, if `at` is within them.
-    pub(crate) fn quiet_until(&self, at: Timestamp, policy: &Policy) -> Option<Timestamp> {
-        self.quiet_hours
-            .unwrap_or(policy.quiet_hours)
-            .end(at, &policy.zone)
+    /// The hours in which only critical alerts make a sound.
+    pub(crate) fn quiet_hours(&self, policy: &Policy) -> QuietHours {
+        self.quiet_hours.unwrap_or(policy.quiet_hours)
     }
 }
 
@@ -248,6 +258,14 @@ impl Muting {
     pub(crate) fn is_suppressed(&self, at: Timestamp) -> bool {
         self.suppression
             .is_some_and(|suppression| suppression.lasts(at))
+    }
+
+    /// The end of the silence of all alerts, which may be over.
+    pub(crate) fn silenced_until(&self) -> Timestamp {
+        match self.suppression {
+            Some(Suppression::Silenced(until)) => until,
+            Some(Suppression::Inhibited) | None => Timestamp::default(),
+        }
     }
 
     /// Ends what holds only for one episode.

@@ -8,7 +8,7 @@ use super::Group;
 use super::firing::Firing;
 use super::tracked_alert::alert_key;
 use super::waiting::Returned;
-use crate::names::{AlertKey, hash_number};
+use crate::names::{alert_hash, AlertKey};
 use crate::reaction::FiringId;
 use crate::subject::Subject;
 use crate::time::Timestamp;
@@ -223,10 +223,6 @@ impl Group {
     }
 }
 
-/// What the history, and a partner, call an alert.
-pub(crate) fn alert_hash(fingerprint: &str) -> u64 {
-    hash_number([fingerprint])
-}
 
 pub(crate) fn firing_id(key: &AlertKey) -> FiringId {
     (alert_hash(&key.fingerprint), key.starts_at)

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::history::alert_hash;
+use crate::names::alert_hash;
 use super::{Group, TrackedAlert};
 use crate::policy::Severity;
 use crate::reaction::{Firings, Mute, MutedAlert};
@@ -80,6 +80,14 @@ impl Group {
         self.mutes().next()?;
         let alert = alert_hash(&alert.key.fingerprint);
         let covers = |mute: &&Mute| mute.alerts.contains_key(&alert);
+        self.mutes().filter(covers).map(|mute| mute.until).max()
+    }
+
+    /// Until when a 🔕 covers the return of an alert, because its message said "again".
+    pub(crate) fn mute_of_return(&self, alert: &TrackedAlert) -> Option<Timestamp> {
+        self.mutes().next()?;
+        let alert = alert_hash(&alert.key.fingerprint);
+        let covers = |mute: &&Mute| mute.alerts.get(&alert).is_some_and(|one| one.covers_returns);
         self.mutes().filter(covers).map(|mute| mute.until).max()
     }
 

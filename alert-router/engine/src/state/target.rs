@@ -1,8 +1,11 @@
 //! The state of a target, and what it was sent about each group.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 pub(crate) use crate::notification::MainMessage;
+use crate::names::AlertKey;
 use crate::notification::Notification;
 use crate::policy::Severity;
 use crate::time::Timestamp;
@@ -52,6 +55,10 @@ pub(crate) struct DeliveryState {
     /// The revision up to which new alerts were announced by a new message. An edit makes no sound
     /// and announces nothing.
     pub(crate) announced_revision: u64,
+    /// The alerts that were held when the last message was sent, and that it therefore left out.
+    /// They are not announced, whatever their revision.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) withheld: BTreeSet<AlertKey>,
     /// The highest severity that was sent.
     pub(crate) sent_severity: Option<Severity>,
     /// When the last new message was sent. Reminders count from here.
@@ -85,6 +92,12 @@ pub(crate) struct DeliveryState {
 }
 
 impl DeliveryState {
+    /// Records a new message about a revision of the group, without the alerts that it `left_out`.
+    pub(crate) fn announce(&mut self, revision: u64, left_out: BTreeSet<AlertKey>) {
+        self.announced_revision = self.announced_revision.max(revision);
+        self.withheld = left_out;
+    }
+
     /// When the last new message of any kind was sent.
     pub(crate) fn last_message_at(&self) -> Option<Timestamp> {
         self.sent_at.max(self.aside_sent_at)

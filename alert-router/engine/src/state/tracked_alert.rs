@@ -82,6 +82,13 @@ pub(crate) struct TrackedAlert {
     /// The end of the maintenance of its own host, website or backup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) maintenance_until: Option<Timestamp>,
+    /// The end of its silence in Alertmanager, which may be over.
+    #[serde(default, skip_serializing_if = "Timestamp::is_unset")]
+    pub(crate) silenced_until: Timestamp,
+    /// When a person last took back a mute, a silence or a route that held it. A notification that
+    /// has waited is due from then on, and is not late.
+    #[serde(default, skip_serializing_if = "Timestamp::is_unset")]
+    pub(crate) released_at: Timestamp,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) certainty: Option<Box<Certainty>>,
 }
@@ -117,6 +124,8 @@ impl TrackedAlert {
             was_listed: false,
             cause: Cause::None,
             maintenance_until: None,
+            silenced_until: Timestamp::default(),
+            released_at: Timestamp::default(),
             certainty: None,
         };
         tracked.update(alert);
@@ -212,6 +221,11 @@ impl TrackedAlert {
         self.has_new_subject = false;
     }
 
+    /// Ends its silence, unless that is over already.
+    pub(crate) fn end_silence(&mut self, at: Timestamp) {
+        self.silenced_until = self.silenced_until.min(at);
+    }
+
     /// Whether a target that was sent its group up to `sent_revision` must still hear of it.
     pub(crate) fn is_unsent(&self, sent_revision: u64) -> bool {
         self.fired_revision > sent_revision && !self.is_quiet_return()
@@ -284,7 +298,7 @@ mod tests {
     #[test]
     fn a_tracked_alert_stays_small() {
         assert!(
-            size_of::<TrackedAlert>() <= 272,
+            size_of::<TrackedAlert>() <= 288,
             "{} bytes",
             size_of::<TrackedAlert>()
         );

@@ -392,11 +392,14 @@ fn a_maintenance_holds_its_alert_beside_another_and_not_the_reminder_of_that() {
 
     let mut world = begin();
     world.wait(4 * HOUR).receive(hook("g", &[on("a"), on("b")]));
-    assert_eq!(world.deliver_next(&discord()).kind, Kind::Joined);
+    assert_eq!(world.deliver_next(&discord()).kind, Kind::Reminder);
+    assert_eq!(Some(rings_at(&mut world, "ZfsPoolDegraded a")), until);
 
     let mut world = begin();
     world.receive(hook("g", &[on("a"), on("b"), on("c")]));
-    assert_eq!(world.deliver_next(&discord()).kind, Kind::Joined);
+    let joined = world.deliver_next(&discord());
+    assert_eq!(joined.kind, Kind::Joined);
+    assert_eq!(joined.groups[0].left_out[0].fingerprint, on("b").fingerprint);
 }
 
 #[test]

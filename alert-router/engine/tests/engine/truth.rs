@@ -1,7 +1,7 @@
 //! What webhooks mean: duplicates, absence, cut-off lists, late words of redundant senders.
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{DecisionKind, Kind, Status, Webhook};
+use gjallarhorn_engine::{Severity, DecisionKind, Kind, Status, Webhook};
 
 use crate::support::*;
 
@@ -283,10 +283,16 @@ fn a_held_ring_is_not_let_go_by_something_else_that_joins() {
         &[critical("tank"), critical("backup"), warning("photos")],
     ));
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Edit);
-    world.wait(280);
-    assert_eq!(world.start(&discord()), None);
-    world.wait(20);
-    assert_eq!(world.deliver_next(&discord()).kind, Kind::Joined);
+
+    // The warning rings by itself, without the mention that the critical alert would have.
+    let of_warning = world.wait(MINUTE).deliver_next(&discord());
+    assert_eq!(of_warning.severity, Severity::Warning);
+    assert!(world.discord(&of_warning).mentions.roles.is_empty());
+    assert_eq!(world.wait(220).start(&discord()), None);
+
+    let of_critical = world.wait(20).deliver_next(&discord());
+    assert_eq!(of_critical.kind, Kind::Joined);
+    assert_eq!(of_critical.severity, Severity::Critical);
 }
 
 /// Severity and words come from all alerts of a group; what has no room is the least important.

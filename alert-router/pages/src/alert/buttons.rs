@@ -43,6 +43,8 @@ pub(super) async fn press(
                 "The alerts of this episode are no longer known. End the silence in Alertmanager"
             );
             let is_free = silences::end(alertmanagers, &found.labels()).await?;
+            // The comparison ends the silences of single alerts.
+            controls.shared.compare_with_alertmanager().await;
             if !is_free || found.live.is_none() {
                 return Ok(());
             }

@@ -111,6 +111,8 @@ impl Unsilence {
             };
             self.controls.events.apply(event).await?;
         }
+        // The comparison ends the silences of single alerts.
+        self.controls.shared.compare_with_alertmanager().await;
         Ok(())
     }
 }

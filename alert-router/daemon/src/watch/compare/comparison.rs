@@ -7,6 +7,7 @@
 //! - The same is done if the words of its summary have changed, or it has other subjects.
 //! - And for an alert that is held, so that its text is current: see [`HeldTexts`].
 //! - If it has silenced or inhibited all alerts of a group, its message says so.
+//! - An alert that it has silenced is held until the silence ends.
 //!
 //! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only
 //! if the API has listed it, or another alert of the same sender with the same `externalURL`.
@@ -15,6 +16,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
+use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppression, Timestamp};
 use gjallarhorn_text::words::without_amounts;
 use tokio::time::Instant;
@@ -78,6 +80,8 @@ pub(crate) struct Differences {
     pub gone: Vec<AlertKey>,
     /// Groups that are sent no longer, or again.
     pub suppressed: Vec<(GroupId, Option<Suppression>)>,
+    /// The events for alerts whose silence has begun, changed or ended.
+    pub silenced: Vec<Event>,
     /// The bodies of webhooks that Alertmanager should have sent.
     pub unsent: Vec<String>,
     /// Alerts that are listed for the first time, or again after they were gone.
@@ -249,7 +253,10 @@ impl Lasting {
         differences
             .listed
             .extend(lasting(&mut self.back, back, now, GONE_AFTER));
-        differences.suppressed = suppressed(&groups_with(sender, &own), answer);
+        let groups = groups_with(sender, &own);
+        let suppressions = suppressions(answer);
+        differences.suppressed = suppressed(&groups, &suppressions);
+        differences.silenced = silenced(&groups, &suppressions);
         if sender.lacks_watchdog && own.iter().any(|alert| alert.has_evidence) {
             differences.watchdogs = watchdogs.into_iter().map(Alert::firing).collect();
         }
@@ -350,13 +357,11 @@ fn words(summary: Option<&str>) -> impl Iterator<Item = &str> {
     without_amounts(summary.unwrap_or_default())
 }
 
-/// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not
-/// have is left as it is.
-pub(super) fn suppressed(
-    firing: &[ReportedGroup],
-    answer: &Answer,
-) -> Vec<(GroupId, Option<Suppression>)> {
-    let mut listed: BTreeMap<&str, Option<Suppression>> = BTreeMap::new();
+/// Why Alertmanager does not send each of its alerts, by fingerprint; `None` if it does.
+type Suppressions<'a> = BTreeMap<&'a str, Option<Suppression>>;
+
+pub(super) fn suppressions(answer: &Answer) -> Suppressions<'_> {
+    let mut listed = Suppressions::new();
     // After a restart Alertmanager does not know at once which alerts are silenced.
     for alert in answer
         .alerts()
@@ -367,6 +372,25 @@ pub(super) fn suppressed(
         let known = listed.entry(&alert.fingerprint).or_insert(suppression);
         *known = known.and(suppression);
     }
+    listed
+}
+
+/// The events for the alerts whose silence is not the one that the engine knows.
+pub(super) fn silenced(firing: &[ReportedGroup], listed: &Suppressions<'_>) -> Vec<Event> {
+    let silenced_until = |key: &AlertKey| match listed.get(key.fingerprint.as_str())? {
+        Some(Suppression::Silenced(until)) => Some(Some(*until)),
+        Some(Suppression::Inhibited) | None => Some(None),
+    };
+    let event = |group: &ReportedGroup| group.event_for_silences(silenced_until);
+    firing.iter().filter_map(event).collect()
+}
+
+/// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not
+/// have is left as it is.
+pub(super) fn suppressed(
+    firing: &[ReportedGroup],
+    listed: &Suppressions<'_>,
+) -> Vec<(GroupId, Option<Suppression>)> {
     let changed = firing.iter().filter_map(|group| {
         let alerts = group
             .alerts

@@ -140,6 +140,7 @@ async fn correct(endpoint: &WebhookEndpoint, sender: &str, differences: Differen
     let Differences {
         gone,
         suppressed,
+        silenced,
         unsent,
         listed,
         watchdogs,
@@ -165,6 +166,8 @@ async fn correct(endpoint: &WebhookEndpoint, sender: &str, differences: Differen
             alerts: gone,
         });
     }
+    // An alert must have its own silence before that of its group ends.
+    events.extend(silenced);
     events.extend(
         suppressed
             .into_iter()

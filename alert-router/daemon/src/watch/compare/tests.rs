@@ -1,7 +1,7 @@
 use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppression};
 use serde_json::{Value, json};
 
-use super::comparison::suppressed;
+use super::comparison::{silenced, suppressed, suppressions};
 use super::*;
 
 /// What Alertmanager answers if it has these alerts. `-` stands before a silenced one, `!` before
@@ -37,6 +37,7 @@ fn firing(names: &[&str], suppression: Option<Suppression>) -> [ReportedGroup; 1
         id: GroupId("odin".into()),
         alerts: names.iter().map(|name| key(name)).collect(),
         suppression,
+        silenced: BTreeMap::new(),
     }]
 }
 
@@ -139,6 +140,23 @@ fn an_alert_that_was_never_sent_becomes_a_webhook() {
 }
 
 #[test]
+fn each_alert_is_silenced_by_itself_until_its_last_silence_ends() {
+    let until = Timestamp::from_secs(1_767_592_800);
+    let event = |until| Event::Silenced {
+        group: GroupId("odin".into()),
+        alerts: vec![(key("Pool"), until)],
+    };
+    let mut groups = firing(&["Pool", "Disk"], None);
+    let events = |groups: &[_], listed| silenced(groups, &suppressions(&answer(listed)));
+    assert_eq!(events(&groups, "-Pool !Disk"), [event(Some(until))]);
+
+    groups[0].silenced.insert(key("Pool"), until);
+    assert_eq!(events(&groups, "-Pool Disk"), []);
+    assert_eq!(events(&groups, "Disk"), []);
+    assert_eq!(events(&groups, "Pool Disk"), [event(None)]);
+}
+
+#[test]
 fn a_group_is_suppressed_if_all_its_alerts_are() {
     let silenced = Some(Suppression::Silenced(Timestamp(1_767_592_800_000)));
     let inhibited = Some(Suppression::Inhibited);
@@ -156,7 +174,7 @@ fn a_group_is_suppressed_if_all_its_alerts_are() {
         ("-Pool", silenced, None),
         ("?Pool ?Disk", silenced, None),
     ] {
-        let changed = suppressed(&firing(&["Pool", "Disk"], before), &answer(listed));
+        let changed = suppressed(&firing(&["Pool", "Disk"], before), &suppressions(&answer(listed)));
         let wanted = after.map(|suppression| (GroupId("odin".into()), suppression));
         assert_eq!(
             changed,

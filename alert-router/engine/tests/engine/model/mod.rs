@@ -284,6 +284,11 @@ impl Model {
                 let until =
                     Suppression::Silenced(self.now.after(Duration::from_secs(hours * 3600)));
                 if let Some(group) = self.journal.engine.reported_groups("am").into_iter().next() {
+                    // A silenced alert waits, and needs no message if it ends meanwhile.
+                    self.urgent.retain(|(_, urgent), _| *urgent != group.id);
+                    let alerts = group.alerts.iter().cloned();
+                    self.explained
+                        .extend(alerts.map(|key| (group.id.clone(), key)));
                     self.apply(&Event::Suppressed {
                         group: group.id,
                         suppression: (hours > 0).then_some(until),
@@ -425,7 +430,8 @@ impl Model {
             let Some(next) = later.into_iter().min() else {
                 return;
             };
-            self.now = self.now.max(next);
+            let wake_at = self.journal.engine.wake_at().unwrap_or(next);
+            self.now = self.now.max(next.min(wake_at));
         }
         unreachable!("still something to tell");
     }

@@ -41,8 +41,8 @@ impl Model {
                 continue;
             };
 
-            // The ledger has the same reason.
-            if hold.why != Why::Delivery {
+            // The ledger has the same reason. No event marks the beginning of the quiet hours.
+            if ![Why::Delivery, Why::QuietHours].contains(&hold.why) {
                 let recorded = self.reasons.get(thing).map(|text| reason(text));
                 assert_eq!(recorded, Some(reason(&hold.text)), "{thing}");
             }

@@ -1,19 +1,21 @@
 //! The days of an owner: things break and are repaired, the owner silences, mutes and reloads, and
 //! Discord and the router fail. The webhooks do not depend on what the engine does.
 
+mod properties;
 mod steps;
+mod twins;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, DeliveryId, GroupId, Next, Notification, Outcome, Reaction, ReactionChange, Suppression,
+    Alert, AlertKey, DeliveryId, GroupId, Next, Notification, Outcome, Reaction, ReactionChange, Severity, Suppression,
     TargetName, Timestamp, Webhook,
 };
 
 use super::chain::Alertmanager;
-use super::histories::{clock, sample, sent_line};
+use super::histories::{clock, has_sound, sample, sent_line};
 use super::journal::Journal;
 use crate::support::{START, discord, labels, mail, proven};
 use steps::{Routes, Step, THINGS, Thing};
@@ -41,6 +43,21 @@ struct House {
     posted: Vec<(String, GroupId)>,
     /// The steps and the messages, one line each.
     story: Vec<String>,
+    /// The messages that made a sound.
+    sounds: Vec<Sound>,
+    /// Whether the properties are checked at each moment, which takes time.
+    is_checked: bool,
+}
+
+/// A message with a sound that a target has accepted.
+#[derive(Clone, Debug, PartialEq)]
+struct Sound {
+    at: Timestamp,
+    target: TargetName,
+    severity: Severity,
+    /// The things in its text.
+    things: Vec<&'static str>,
+    is_digest: bool,
 }
 
 impl House {
@@ -59,6 +76,8 @@ impl House {
             discord_back_at: midnight,
             posted: Vec::new(),
             story: Vec::new(),
+            sounds: Vec::new(),
+            is_checked: false,
         };
         house.apply(&house.journal.engine.event_for_policy());
         house.apply(&Event::ReadsReactions {
@@ -243,6 +262,13 @@ impl House {
 
     fn compare_silences(&mut self) {
         for group in self.journal.engine.reported_groups("am") {
+            let silence_of = |key: &AlertKey| {
+                Some(self.alertmanager.silenced_until(&key.fingerprint, self.now))
+            };
+            if let Some(event) = group.event_for_silences(silence_of) {
+                self.apply(&event);
+            }
+
             let keys = group.alerts.iter();
             let ends = keys.map(|key| self.alertmanager.silenced_until(&key.fingerprint, self.now));
             let suppression = ends.min().flatten().map(Suppression::Silenced);
@@ -281,6 +307,9 @@ impl House {
             }
             let Some(notification) = due else {
                 assert!(next.is_none_or(|at| at > self.now), "{}", self.text());
+                if self.is_checked {
+                    self.check_that_free_alerts_are_sent();
+                }
                 return next;
             };
             self.send(notification);
@@ -289,6 +318,9 @@ impl House {
     }
 
     fn send(&mut self, notification: Box<Notification>) {
+        if self.is_checked {
+            self.check_that_a_free_alert_causes(&notification);
+        }
         self.apply(&Event::Started {
             notification: notification.clone(),
         });
@@ -313,6 +345,17 @@ impl House {
     fn take(&mut self, notification: &Notification) -> Outcome {
         let draft = self.journal.engine.draft(notification);
         self.story.push(sent_line(notification, &draft));
+        if has_sound(notification, &draft) {
+            let text = draft.push().title + &draft.push().text;
+            let names = THINGS.iter().map(|thing| thing.name);
+            self.sounds.push(Sound {
+                at: self.now,
+                target: notification.attempt.target.clone(),
+                severity: notification.severity,
+                is_digest: notification.groups.len() > 1,
+                things: names.filter(|name| text.contains(&format!("{name} fails"))).collect(),
+            });
+        }
 
         let mut remote_id = notification.edits.clone();
         if notification.can.edit && remote_id.is_none() {

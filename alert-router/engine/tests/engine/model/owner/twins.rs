@@ -1,0 +1,95 @@
+//! Reaches the same facts in two ways, and requires the same sounds. No test here has an expected
+//! value.
+
+use proptest::prelude::*;
+
+use super::steps::{self, Routes, Step};
+use super::{House, Sound};
+use crate::support::cases;
+
+fn play(hour: u64, steps: &[Step]) -> House {
+    let mut house = House::new(hour, Routes::ToBoth);
+    house.play(steps);
+    house
+}
+
+/// The sounds by the minute. The pause before a retry differs by seconds with each attempt.
+fn heard(house: &House) -> Vec<Sound> {
+    let mut sounds = house.sounds.clone();
+    for sound in &mut sounds {
+        sound.at.0 -= sound.at.0 % 60_000;
+    }
+    sounds
+}
+
+/// What a person can do to hold the alert of a thing.
+fn hold(thing: &'static str) -> impl Strategy<Value = Step> {
+    let minutes = || prop::sample::select(vec![20, 130, 400, 700]);
+    prop_oneof![
+        minutes().prop_map(move |minutes| Step::Silence(thing, minutes)),
+        minutes().prop_map(move |minutes| Step::Maintenance(thing, minutes)),
+        Just(Step::Acknowledge(thing)),
+        Just(Step::Mute(thing)),
+        Just(Step::Reload(Routes::DropRoot)),
+    ]
+}
+
+/// How an alert comes to have a notification that waits.
+fn beginning(thing: &'static str) -> impl Strategy<Value = Vec<Step>> {
+    use Step::{Flap, Flip, Maintenance, Outage, Wait};
+    prop::sample::select(vec![
+        vec![Flip(thing), Wait(3)],
+        vec![Maintenance(thing, 45), Flip(thing), Wait(3)],
+        vec![Flap(thing, 5)],
+        vec![Flap(thing, 9)],
+        vec![Flip(thing), Wait(3), Maintenance(thing, 300), Wait(280)],
+        vec![Flip(thing), Wait(3), Outage(300), Wait(280)],
+    ])
+}
+
+/// A beginning, and two holds of its thing.
+fn two_holds() -> impl Strategy<Value = (Vec<Step>, Step, Step)> {
+    let thing = prop::sample::select(vec!["tank", "photos", "docs", "root"]);
+    thing.prop_flat_map(|thing| (beginning(thing), hold(thing), hold(thing)))
+}
+
+fn between() -> impl Strategy<Value = Vec<Step>> {
+    prop::sample::select(vec![vec![], vec![Step::Kill(0)], vec![Step::Outage(7)]])
+}
+
+proptest! {
+    #![proptest_config(cases(100))]
+
+    #[test]
+    fn two_holds_give_the_same_sounds_in_either_order(
+        hour in 0..24u64,
+        (beginning, one, other) in two_holds(),
+        between in between(),
+    ) {
+        // The second order of the same kind replaces the first, as a person expects.
+        prop_assume!(std::mem::discriminant(&one) != std::mem::discriminant(&other));
+        let ordered = |first, second| {
+            play(hour, &[&beginning[..], &[first], &between, &[second]].concat())
+        };
+
+        let forward = ordered(one, other);
+        let backward = ordered(other, one);
+        prop_assert_eq!(heard(&forward), heard(&backward), "{}\n\n{}", forward.text(), backward.text());
+    }
+
+    #[test]
+    fn a_kill_at_any_point_changes_no_sound(
+        (hour, steps) in steps::history(),
+        point in any::<prop::sample::Index>(),
+    ) {
+        // A start tries a failing target at once, which is intended. So no target fails here.
+        let mut steps = steps;
+        steps.retain(|step| !matches!(step, Step::Outage(_) | Step::Kill(_)));
+        let mut with_kill = steps.clone();
+        with_kill.insert(point.index(steps.len() + 1), Step::Kill(0));
+
+        let plain = play(hour, &steps);
+        let killed = play(hour, &with_kill);
+        prop_assert_eq!(heard(&plain), heard(&killed), "{}\n\n{}", plain.text(), killed.text());
+    }
+}
