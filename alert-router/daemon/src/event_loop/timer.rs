@@ -119,11 +119,12 @@ mod tests {
     use super::*;
 
     fn timer() -> Timer {
-        Timer::new(Keep {
+        let (_, keep) = watch::channel(Keep {
             raw_ms: 1,
             ledger_ms: 1,
             bytes: 1,
-        })
+        });
+        Timer::new(keep)
     }
 
     #[tokio::test]

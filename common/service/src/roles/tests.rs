@@ -385,8 +385,12 @@ async fn a_role_serves_only_its_own_paths() {
     let site = crate::http::Site::new(about).route(roles.answers("/v1").and_below());
     let listeners = crate::http::Listeners::bind(&["127.0.0.1:0".to_owned()]).unwrap();
     let address = listeners.addresses()[0];
-    let server = crate::http::Server::new(site, listeners, crate::http::Limits::default());
-    tokio::spawn(server.run(std::future::pending()));
+    let server = crate::http::Server::new(site, crate::http::Limits::default(), None).unwrap();
+    tokio::spawn(async move {
+        server
+            .accept_until(listeners, std::future::pending::<()>())
+            .await
+    });
     for (asked, expected) in [
         ("GET /v1/example", "200"),
         ("GET /v1/other", "404"),

@@ -198,7 +198,7 @@ fn so_is_that_of_each_release_before_and_after_its_migration() -> Result<()> {
     Ok(())
 }
 
-fn ensure_opens_whole(release: &str) -> Result<()> {
+fn ensure_opens_whole(release: &'static str) -> Result<()> {
     let mut incident = Incident::new(release, None)?;
     let state = incident.router.state().to_owned();
     unpack(&recording(release, RECORDED), &state)?;
