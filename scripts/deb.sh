@@ -92,6 +92,11 @@ documents() { # PACKAGE
     printf '%s (%s) stable; urgency=medium\n\n  * See CHANGELOG.md.\n\n' "$1" "$version"
     printf ' -- %s  %s\n' "$maintainer" "$date"
   } | put_gz "usr/share/doc/$1/changelog.gz"
+  # apt-listchanges shows this at an upgrade from a version before the one in its first line.
+  {
+    sed "s/@PACKAGE@/$1/g" deploy/debian/NEWS
+    printf '\n -- %s  %s\n' "$maintainer" "$date"
+  } | put_gz "usr/share/doc/$1/NEWS.Debian.gz"
 }
 
 control() { # PACKAGE ARCHITECTURE

@@ -194,3 +194,14 @@ for program in exporter router; do
   [ "$(grep -c "checksum/image: .rebuilt-$program" <<<"$out")" = "$(grep -c " image: .*$program:" <<<"$out")" ] ||
     fail "a rebuilt image of the $program does not restart all its pods"
 done
+
+# `helm template` prints no notes, so the copy gets a manifest that has them.
+echo 'notes: {{ include (print .Template.BasePath "/NOTES.txt") . | toJson }}' >"$chart/templates/notes.yaml"
+for values in router.enabled=true router.enabled=false; do
+  render --show-only templates/notes.yaml --set $values
+  lacks 'can lose data' "with $values, a new installation is warned of earlier jobs"
+  render --show-only templates/notes.yaml --set $values --is-upgrade
+  for words in 'can lose data' 'touch /tank/photos/.mounted' --backup-dir 'rsync --delete' '--keep-sync-snap --no-rollback' pg_dump canary; do
+    has "$words" "with $values, the notes of an upgrade lack \"$words\""
+  done
+done

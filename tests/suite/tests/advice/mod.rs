@@ -1,5 +1,6 @@
 //! What the manual and the runbooks tell people to do weakens no backup, and loses no secret.
 
+mod news;
 mod own_jobs;
 mod saved_secrets;
 
