@@ -2,6 +2,7 @@
 //!
 //! The command is shown up to the first word that may be a password.
 
+use super::guard::Guard;
 use super::parse::backup_program::{is_known, is_launcher, name};
 use super::parse::shell;
 use super::parse::wrapper::has;
@@ -37,7 +38,7 @@ pub(super) struct CronLine<'l> {
 impl CronLine<'_> {
     /// What to do, a line each. `{name}` stands for the target; `exporter` is the command that
     /// starts this program.
-    pub(super) fn advice(&self, exporter: &str) -> Vec<String> {
+    pub(super) fn advice(&self, exporter: &str, guard: &Guard) -> Vec<String> {
         // Inside the quotes of a shell, this would hide the job's errors from `run`.
         let silenced = SILENCERS
             .iter()
@@ -77,8 +78,9 @@ impl CronLine<'_> {
             }
         };
         let line = format!(
-            "  {}{user} {exporter} run --target {{name}} -- {as_user}{command}{silencer}",
-            self.schedule
+            "  {}{user} {exporter} run --target {{name}} -- {as_user}{}{command}{silencer}",
+            self.schedule,
+            guard.words()
         );
         let rest = shown
             .ends_with(REST)

@@ -137,13 +137,17 @@ impl Search<'_> {
             .split_once('@')
             .map_or("", |(_, rest)| rest.trim_end_matches(".service"));
         let work = self.service(&unit, instance);
-        let mut advice = self.before(&format!(
-            "the command in `ExecStart=` (`sudo systemctl edit --full {service}`)"
-        ));
+        let mut words = self.run();
         // Only root can record a run. `!` keeps all limits of the unit except its user.
         if let Some(user) = unit.get("Service", "User").filter(|user| *user != "root") {
-            advice[1] = format!("  !{} /sbin/runuser -u {user} --", advice[1].trim_start());
+            words = format!("!{words}/sbin/runuser -u {user} -- ");
         }
+        // systemd reads a single `$` as one of its own variables.
+        words.push_str(&work.guard.words().replace('$', "$$"));
+        let advice = before(
+            &format!("the command in `ExecStart=` (`sudo systemctl edit --full {service}`)"),
+            &words,
+        );
         self.add(name, short, times.unwrap_or(Times::Unknown), work, advice);
         Ok(())
     }
@@ -220,7 +224,7 @@ impl Search<'_> {
                         is_of_system,
                         command,
                     }
-                    .advice(self.exporter);
+                    .advice(self.exporter, &work.guard);
                     let name = path.strip_prefix("etc/cron.d/").unwrap_or_default();
                     self.add(
                         &format!("/{path}"),
@@ -234,13 +238,9 @@ impl Search<'_> {
         }
     }
 
-    /// The advice for a job that is no line of cron.
-    fn before(&self, what: &str) -> Vec<String> {
-        let first = format!("So that the exporter sees how it ends, write before {what}:");
-        vec![
-            first,
-            format!("  {} run --target {{name}} --", self.exporter),
-        ]
+    /// The words that record a command, with a space at their end.
+    fn run(&self) -> String {
+        format!("{} run --target {{name}} -- ", self.exporter)
     }
 
     fn periodic(&mut self) {
@@ -254,13 +254,8 @@ impl Search<'_> {
                 );
                 // The command in the script is recorded, not the script.
                 work.is_in_script = false;
-                self.add(
-                    &file,
-                    name,
-                    Times::Every(every),
-                    work,
-                    self.before("the command"),
-                );
+                let advice = before("the command", &(self.run() + &work.guard.words()));
+                self.add(&file, name, Times::Every(every), work, advice);
             }
         }
     }
@@ -295,6 +290,14 @@ impl Search<'_> {
             });
         }
     }
+}
+
+/// The advice for a job that is no line of cron.
+fn before(what: &str, words: &str) -> Vec<String> {
+    vec![
+        format!("So that the exporter sees how it ends, write before {what}:"),
+        format!("  {}", words.trim_end()),
+    ]
 }
 
 /// The usual home folder of a user.

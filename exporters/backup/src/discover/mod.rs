@@ -5,7 +5,7 @@
 //!   commands do. [`copies`]: where their backups go. [`parse`]: the syntax of all three.
 //! - [`folders`]: restic repositories. [`zfs`]: datasets of ZFS with snapshots. [`cluster`]:
 //!   backups of Kubernetes.
-//! - [`watched`]: the jobs that have a target.
+//! - [`watched`]: the jobs that have a target. [`guard`]: what keeps a job from emptying its copy.
 //! - [`proposals`]: the targets for jobs and repositories. [`section`]: the text.
 //!
 //! Of a command only the name of its program is printed, the address of its repository without the
@@ -33,6 +33,7 @@ mod copies;
 mod covers;
 mod cron_line;
 mod folders;
+mod guard;
 mod jobs;
 pub(crate) mod parse;
 mod proposal;

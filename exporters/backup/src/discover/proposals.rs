@@ -101,7 +101,8 @@ pub(super) fn name_of(job: &Job) -> String {
 
 /// How to make a job report, a line each. `{name}` stands for its target.
 pub(super) fn advice(job: &Job) -> Vec<String> {
-    let mut lines = job.advice.clone();
+    let mut lines = job.work.guard.preparation();
+    lines.extend(job.advice.iter().cloned());
     if job.work.is_in_script {
         lines.push(
             "The script must fail if the backup does, as with `set -e -o pipefail` in bash."

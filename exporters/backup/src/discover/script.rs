@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use gjallarhorn_host::root::Root;
+use gjallarhorn_host::root::{Entry, Root};
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 
 use super::copies::{self, Copy};
 use super::covers::{self, Original};
 use super::cron_line::is_place;
+use super::guard::{self, Guard};
 use super::parse::backup_program::{self, Repository, option};
 use super::parse::data::{self, Destination};
 use super::parse::shell::{self, Output, Variables};
@@ -42,6 +43,8 @@ pub(crate) struct Work {
     pub(crate) data_of_restic: Option<String>,
     /// What these programs copy whole.
     pub(crate) originals: Vec<Original>,
+    /// The sources without which these programs would empty their copies.
+    pub(crate) guard: Guard,
     /// The repositories of restic that it writes to.
     pub(crate) repositories: Vec<Repository>,
     /// Those that do not show whether it ran: without a password, or without a new snapshot.
@@ -265,6 +268,25 @@ impl<'r> Scripts<'r> {
             work.originals.extend(covers::originals(program, arguments));
         }
         work.is_in_script |= place.is_in_script;
+        for source in guard::mirrored(program, arguments) {
+            let path = source.and_then(|source| place.path(source, variables));
+            self.guard(path.as_deref(), &mut work.guard);
+        }
+    }
+
+    /// Adds the folder of a source to a guard.
+    fn guard(&self, source: Option<&str>, guard: &mut Guard) {
+        let folder = source.and_then(guard::folder);
+        let entry = folder
+            .as_ref()
+            .and_then(|folder| self.root.entry(folder.trim_start_matches('/')).ok());
+        match entry {
+            Some(Entry::Folder | Entry::Link(_)) => _ = guard.folders.insert(folder),
+            // A single file that is missing deletes nothing.
+            Some(Entry::File(_)) => {}
+            // A word that names nothing here is on another host, or may be a password.
+            Some(Entry::Absent) | None => _ = guard.folders.insert(None),
+        }
     }
 
     /// Notes the repository of a backup with restic. Returns `None` if that shows when the job ran.

@@ -271,6 +271,11 @@ pub(crate) fn wrapped(words: &[String]) -> Option<Wrapped<'_>> {
     }
     let (arguments, rest) = words.split_at(place.min(words.len()));
     let command = match text {
+        // The first word after the text is the shell's `$0`.
+        Some(text) if is_guard(text) => {
+            failure = OwnFailure::AtOnce.max(failure);
+            Command::Words(rest.get(1..).unwrap_or_default())
+        }
         Some(text) => Command::Text(text.to_owned()),
         None if program == "ssh" => Command::Text(rest.join(" ")),
         None => Command::Words(rest),
@@ -292,6 +297,13 @@ pub(crate) fn wrapped(words: &[String]) -> Option<Wrapped<'_>> {
         is_elsewhere: wrapper.is_elsewhere,
         failure,
     })
+}
+
+/// Whether a text for the shell only looks for a marker, and then starts its arguments. `setup`
+/// prints such a text, with `$$` for a unit of systemd.
+fn is_guard(text: &str) -> bool {
+    let ends = ["&& exec \"$@\"", "&& exec \"$$@\""];
+    text.starts_with("ls ") && ends.iter().any(|end| text.ends_with(end))
 }
 
 impl Wrapper {

@@ -11,6 +11,7 @@ use super::cluster::{Access, of_cluster};
 use super::*;
 use crate::kubernetes::testing::ApiServer;
 
+mod guard;
 mod lines;
 mod watched;
 

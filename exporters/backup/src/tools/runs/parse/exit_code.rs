@@ -22,7 +22,7 @@ pub const KNOWN: &[&str] = &[
 ];
 
 /// Commands that only prepare for the next one.
-const PREPARING: &[&str] = &[".", "cd", "mkdir", "set", "source", "umask"];
+const PREPARING: &[&str] = &[".", "cd", "ls", "mkdir", "set", "source", "umask"];
 /// So many wrappers may start each other.
 const DEEPEST: usize = 16;
 /// A wrapper that cannot start its command has ended by then.
@@ -213,6 +213,8 @@ mod tests {
             "microk8s kubectl -n home exec deploy/nas -c main -- rsync",
             "su - backup -s /bin/sh -c 'rsync -a'",
             "ssh -p 22 nas nice rsync -a",
+            "sh -c 'ls /srv/.mounted >/dev/null && rsync --backup-dir=$(date -uIs | tr -d :) /srv nas:'",
+            "sh -c 'ls /srv/.mounted >/dev/null && exec \"$@\"' sh nice rsync --delete /srv nas:",
             "bash -euo pipefail -c 'cd /srv && A=1 exec rsync -a . /b/$(date +%F) >>/log 2>&1'",
         ] {
             assert_eq!(origin(line).program, "rsync", "{line}");
