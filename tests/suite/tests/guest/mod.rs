@@ -17,6 +17,7 @@ mod slow;
 mod smart;
 mod snapshots;
 mod suspended;
+mod usb_disk;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;

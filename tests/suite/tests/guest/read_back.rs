@@ -4,6 +4,7 @@
 use gjallarhorn_rig::place::{cache, checkout};
 use gjallarhorn_rig::process::Program;
 
+use super::usb_disk::syncoid;
 use super::*;
 use crate::advice::{MARKING, documented};
 
@@ -43,17 +44,18 @@ fn a_replica_is_read_back_by_a_scrub_that_began_after_it_arrived() -> Result<()>
     let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
     let guest = start(REPLICA)?;
     let photos = || seen(&once(&guest)?, "tank/data/photos");
-    guest.shell(
+    let send = syncoid()?;
+    guest.shell(&format!(
         "yes 'a photo of a cat' | head -c 1000000 >/tank/data/photos/cat
-         zpool scrub -w usb && sleep 2 && /rig/backups at 0 && /rig/backups send",
-    )?;
+         zpool scrub -w usb && sleep 2 && /rig/backups at 0 && {send}",
+    ))?;
     assert_eq!(photos()?, (true, false));
     guest.shell("zpool scrub -w usb")?;
     assert_eq!(photos()?, (true, true));
 
-    guest.shell(
-        "zfs create tank/data/new && echo new >/tank/data/new/file && /rig/backups at 1 && /rig/backups send",
-    )?;
+    guest.shell(&format!(
+        "zfs create tank/data/new && echo new >/tank/data/new/file && /rig/backups at 1 && {send}",
+    ))?;
     let page = once(&guest)?;
     assert_eq!(seen(&page, "tank/data/photos")?, (true, true));
     assert_eq!(seen(&page, "tank/data/new")?, (true, false));
@@ -107,7 +109,7 @@ fn the_restic_job_of_the_cluster_covers_every_claim_on_the_pool() -> Result<()> 
     );
     guest.shell(
         "install -m 600 /dev/null /etc/password && echo right >/etc/password
-         zfs create tank/photos && echo cat >/tank/photos/cat && zfs create tank/kubernetes
+         zfs create tank/photos && echo cat >/tank/photos/cat && touch /tank/photos/.mounted && zfs create tank/kubernetes
          for claim in used unused scratch; do
            zfs create -o mountpoint=legacy tank/kubernetes/pvc-$claim && mkdir /run/$claim
            mount -t zfs tank/kubernetes/pvc-$claim /run/$claim && echo $claim >/run/$claim/file

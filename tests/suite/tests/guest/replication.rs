@@ -1,6 +1,7 @@
 //! sanoid and syncoid: a nightly copy of hourly snapshots on a USB disk, a new child, and an
 //! original that is renamed.
 
+use super::usb_disk::syncoid;
 use super::*;
 
 /// `received` is the copy as a machine sees it that does not have the original.
@@ -41,9 +42,10 @@ fn wait_for_state(odin: &ExporterGuest, state: &str) -> Result<()> {
 #[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_nightly_copy_on_a_usb_disk_is_in_time_until_its_original_is_renamed() -> Result<()> {
     let odin = ExporterGuest::start_role("backup", |guest| {
-        guest.shell(
-            "/rig/backups pools && /rig/backups at 0 1 2 && /rig/backups send && /rig/backups at 7",
-        )?;
+        guest.shell(&format!(
+            "/rig/backups pools && /rig/backups at 0 1 2 && {} && /rig/backups at 7",
+            syncoid()?
+        ))?;
         let found = guest.shell(&format!("{EXPORTER} discover backup --config {CONFIG}"))?;
         ensure!(
             found.contains("replica-of: tank/data\n      every: 24h"),
@@ -82,9 +84,8 @@ fn the_disk_comes_and_goes(odin: &ExporterGuest, midnight: f64) -> Result<()> {
     wait_for_state(odin, "ok")?;
     odin.guest.shell(EXPORT)?;
     wait_for_state(odin, "absent")?;
-    odin.guest.shell(&format!(
-        "/rig/backups at 26 && {IMPORT} && /rig/backups send"
-    ))?;
+    odin.guest
+        .shell(&format!("/rig/backups at 26 && {IMPORT} && {}", syncoid()?))?;
     odin.wait_for_sample(LAST_SUCCESS, &PHOTOS, |time| {
         time > midnight + 26.0 * HOUR + 60.0
     })?;

@@ -43,8 +43,8 @@ const TOOLS: [(&str, &str); 3] = [
 const DATE_DIGITS: usize = 8;
 
 impl Series {
-    /// The snapshots that syncoid makes in order to send them. It keeps only the newest one for
-    /// each copy.
+    /// The snapshots that syncoid makes in order to send them. Without `--keep-sync-snap`, it keeps
+    /// only the newest one for each copy.
     pub(crate) const SYNCOID: Series = Series::Tool("syncoid");
 
     /// The labels of all series that are made regularly.
