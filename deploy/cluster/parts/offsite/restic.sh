@@ -1,5 +1,6 @@
 #!/bin/sh
 # restic.sh PARENT DIRECTORY...: back up the datasets directly below PARENT, which hold the claims, and the directories.
+# Mark each directory once, while it is mounted: sudo touch DIRECTORY/.mounted
 # The node's own `zfs` makes the snapshots, since it fits the node's kernel.
 set -eu
 parent=$1
@@ -29,14 +30,15 @@ done
 
 # A snapshot that lacks a source would count as a good one, and push the good ones out of the retention.
 for source in "/$parent" "$@"; do
-  if ! find "$source/" -type f ! -name .canary | grep -q .; then fail "$source has no files. Is its dataset mounted and unlocked?"; fi
+  if ! find "$source/" -type f ! -name .canary ! -name .mounted | grep -q .; then fail "$source has no files. Is its dataset mounted and unlocked?"; fi
 done
 
-# A directory also has files while only some of its datasets are mounted.
+# A directory also has files when an app writes into its empty mount point, and while only some of its datasets are mounted.
 mounts=$(zfs list -H -r -t filesystem -o canmount,mounted,mountpoint "${parent%%/*}")
 for directory in "$@"; do
   away=$(echo "$mounts" | awk -F '\t' -v top="${directory%/}/" '$1 == "on" && $2 == "no" && index($3 "/", top) == 1 { print $3 }')
   if [ -n "$away" ]; then fail "the dataset of $away is locked or not mounted."; fi
+  if [ ! -e "$directory/.mounted" ]; then fail "$directory has no file .mounted. Is its dataset mounted and unlocked? If so, create that file."; fi
 done
 
 restic --no-lock cat config >/dev/null 2>&1 || restic init

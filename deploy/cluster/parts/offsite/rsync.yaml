@@ -1,4 +1,5 @@
-# An example: a plain copy on a NAS. It deletes nothing there, and keeps the previous version of a file in photos-replaced.
+# An example: a plain copy on a NAS. It deletes nothing there, and each run keeps the files that it replaces in photos-replaced/TIME.
+# Mark the photos once, on their node and while they are mounted: sudo touch /tank/photos/.mounted
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: rsync, namespace: velero, labels: {backup: "yes"}}
@@ -19,12 +20,12 @@ spec:
               command: [sh, -ec]
               args:
                 - |
-                  if ! find /data/photos/ -type f ! -name .canary | grep -q .; then
-                    echo "FAILED: there are no photos. Is their dataset mounted and unlocked?" >&2
+                  if [ ! -e /data/photos/.mounted ]; then
+                    echo "FAILED: the photos have no file .mounted. Is their dataset mounted and unlocked? If so, create that file." >&2
                     exit 1
                   fi
                   apk add --quiet rsync openssh-client
-                  rsync --archive --backup --backup-dir=../photos-replaced --timeout=300 \
+                  rsync --archive --backup --backup-dir=../photos-replaced/$(date -uIseconds | tr -d :) --timeout=300 \
                     --rsh="ssh -i /ssh/id_ed25519 -o BatchMode=yes -o UserKnownHostsFile=/ssh/known_hosts" /data/photos/ backup@nas.lan:photos/
               volumeMounts:
                 - {name: photos, mountPath: /data/photos, readOnly: true}

@@ -10,9 +10,10 @@ const AFTER_HELP: &str = "\
 Put `run` in front of the backup command, in cron or in a systemd unit. The command keeps its output, its signals and its exit
 code, and it runs even if nothing can be recorded.
 
-Examples:
-  gjallarhorn-exporter run --target photos -- rsync -a /srv/photos/ nas:photos/
-  gjallarhorn-exporter run --target shop -- bash -o pipefail -c 'cd /srv/dumps && pg_dump shop | gzip >shop.tmp && mv shop.tmp shop-$(date -I).gz'
+Examples, for a shell or for cron. The first command is run once, while the photos are mounted:
+  sudo touch /srv/photos/.mounted
+  gjallarhorn-exporter run --target photos -- sh -c 'ls /srv/photos/.mounted >/dev/null && rsync -a --backup --backup-dir=../photos-replaced/$(date -uIseconds | tr -d :) /srv/photos/ nas:photos/'
+  gjallarhorn-exporter run --target shop -- bash -o pipefail -c 'cd /srv/dumps && pg_dump shop | gzip >shop.tmp && mv shop.tmp shop-$(date -uIseconds | tr -d :).gz'
   gjallarhorn-exporter run --target photos --event verify -- restic check
 
 The exporter must know the target. In /etc/gjallarhorn/exporter.yaml:

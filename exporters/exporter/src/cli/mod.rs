@@ -25,7 +25,7 @@ Examples:
   gjallarhorn-exporter explain zfs              explain the state of the pools, where it is read, and which alerts use it
   gjallarhorn-exporter safe-to-stop --wait pi-2 wait until the cluster can do without this node
   sudo gjallarhorn-exporter discover backup     look for backups, and print the configuration that watches them
-  gjallarhorn-exporter run --target photos -- rsync -a /srv/photos/ nas:photos/
+  gjallarhorn-exporter run --help               show how a backup job, such as rsync, reports its runs
   ln -s gjallarhorn-exporter zfs-exporter       a link with this name serves only the role zfs, on port 9134
 
 Files:

@@ -55,7 +55,7 @@ fn the_manual_and_the_removal_name_the_jobs_that_need_the_package() -> Result<()
     host.shell(INSTALL)?;
     let cron = block(START, "cron")?;
     host.shell(&format!(
-        "mkdir -p /etc/cron.d; echo '{cron}' >/etc/cron.d/photos{JOBS}"
+        "mkdir -p /etc/cron.d; cat >/etc/cron.d/photos <<'END'\n{cron}END{JOBS}"
     ))?;
     let said = host.shell(INSTALL)?;
     ensure!(!said.contains("a job that"), "an upgrade warns: {said}");
@@ -73,7 +73,7 @@ fn the_manual_and_the_removal_name_the_jobs_that_need_the_package() -> Result<()
     // grep fails for a place that this host lacks.
     let search = documented("docs/install.md", "/var/spool/cron")? + " || true";
     let found = host.shell(&search)? + &host.shell(&documented("docs/install.md", "/runs")?)?;
-    for job in ["-- rsync -a", "rsync-verify", "shop.service", "wiki"] {
+    for job in ["&& rsync -a", "rsync-verify", "shop.service", "wiki"] {
         ensure!(found.contains(job), "no {job} in {found}");
     }
 
@@ -98,6 +98,7 @@ fn a_job_whose_pings_fail_makes_its_backup_and_keeps_its_exit_code() -> Result<(
     };
     std::fs::create_dir(folder.path().join("photos"))?;
     std::fs::write(folder.path().join("photos/cat"), "cat")?;
+    std::fs::write(folder.path().join("photos/.mounted"), "")?;
     // That of rsync for a copy that is no directory.
     std::fs::write(folder.path().join("copy"), "")?;
     assert_eq!(exit_code()?, Some(3));

@@ -22,7 +22,7 @@ touch root/opt/{restic,gjallarhorn-exporter}
 mount --bind "$restic" root/opt/restic
 mount --bind "$exporter" root/opt/gjallarhorn-exporter
 mkdir root/stand-ins
-for name in apk chroot microk8s mount pg_dump restic ssh; do cp "$(dirname "$0")/stand-in.sh" "root/stand-ins/$name"; done
+for name in apk chroot date microk8s mount pg_dump restic ssh; do cp "$(dirname "$0")/stand-in.sh" "root/stand-ins/$name"; done
 
 # Each pod has another name, so restic cannot tell by its process whether a lock is stale.
 echo "pod-$RANDOM$RANDOM" >/proc/sys/kernel/hostname

@@ -8,6 +8,7 @@ use super::*;
 use crate::home_cluster::{items, text};
 
 mod restore;
+mod versions;
 
 const PART: &str = "deploy/cluster/parts/offsite";
 const SCRIPTS: &str = "tests/suite/tests/backup/jobs";
@@ -17,7 +18,7 @@ const KILLED: i32 = 137;
 /// Photos, and two claims. `mounts` is what `zfs list` says.
 const POOL: &str = r"
     mkdir -p nas tank/photos/{2025,2026} tank/kubernetes/{pvc-minio/velero/backups,pvc-unused}
-    echo cat >tank/photos/2025/cat.jpg && echo dog >tank/photos/2026/dog.jpg
+    echo cat >tank/photos/2025/cat.jpg && echo dog >tank/photos/2026/dog.jpg && touch tank/photos/.mounted
     echo monday >tank/kubernetes/pvc-minio/velero/backups/monday
     printf 'on\t%s\t%s\n' yes /tank/photos yes /tank/photos/2025 no /tank/photos-old no legacy >mounts";
 /// What a dataset that is locked or not mounted leaves of the photos.
@@ -25,6 +26,9 @@ const NO_PHOTOS: [&str; 2] = [
     "mv tank/photos away && mkdir tank/photos",
     "mv tank/photos away && mkdir -p tank/photos/{2025,2026} && date +%s >tank/photos/.canary",
 ];
+/// A dataset that is mounted, but has lost all photos.
+const ONLY_MARKER: &str =
+    "mv tank/photos away && mkdir tank/photos && cp -a away/.mounted tank/photos";
 const PHOTOS_BACK: &str = "rm -r tank/photos && mv away tank/photos";
 
 /// A server with its pool, a NAS and a restic repository, as directories.
@@ -168,7 +172,17 @@ fn cron(page: &str, words: &str) -> Result<String> {
     let block = block(page, &format!(" {words}"))?;
     let line = block.lines().find(|line| line.contains(words));
     let parts = line.and_then(|line| line.split_once("root  "));
-    Ok(parts.context("no line for cron")?.1.replace("\\%", "%"))
+    let (_, command) = parts.context("no line for cron")?;
+    anyhow::ensure!(
+        !command.replace("\\%", "").contains('%'),
+        "cron ends this command at its %: {command}"
+    );
+    Ok(command.replace("\\%", "%"))
+}
+
+/// The script of the manual that pings. The machine has no network, so it does not try again.
+fn job_with_pings() -> Result<String> {
+    Ok(block("docs/backup/runs.md", "$url/start")?.replace("--retry 5", ""))
 }
 
 #[test]
@@ -181,6 +195,12 @@ fn the_restic_job_stores_and_prunes_nothing_while_one_source_is_empty() -> Resul
     for (harm, words, mend) in [
         (NO_PHOTOS[0], "/tank/photos has no files", PHOTOS_BACK),
         (NO_PHOTOS[1], "/tank/photos has no files", PHOTOS_BACK),
+        (
+            "mv tank/photos away && mkdir tank/photos && echo stray >tank/photos/digikam.db",
+            "/tank/photos has no file .mounted",
+            PHOTOS_BACK,
+        ),
+        (ONLY_MARKER, "/tank/photos has no files", PHOTOS_BACK),
         (
             "mv tank/kubernetes/pvc-minio away",
             "/tank/kubernetes has no files",
@@ -248,7 +268,8 @@ fn keeps_the_copy(house: &House, job: impl Fn(&str) -> Result<Ended>) -> Result<
         house.shell(harm)?;
         let ended = job("")?;
         assert_eq!(house.files("nas/photos")?, photos, "{harm}");
-        ended.with(1);
+        assert_ne!(ended.code, Some(0), "{}", ended.said);
+        assert!(ended.said.contains(".mounted"), "{}", ended.said);
         house.shell(PHOTOS_BACK)?;
     }
 
@@ -269,14 +290,14 @@ fn keeps_the_copy(house: &House, job: impl Fn(&str) -> Result<Ended>) -> Result<
     house.shell(": >tank/photos/2025/cat.jpg")?;
     job("")?.with(0);
     job("")?.with(0);
-    house.shell("grep -x cat nas/photos-replaced/2025/cat.jpg")?;
+    house.shell("grep -x cat nas/photos-replaced/*/2025/cat.jpg")?;
     Ok(())
 }
 
 /// Runs a job that compares the photos with their copy.
 fn passes_only_with_photos(house: &House, job: impl Fn() -> Result<Ended>) -> Result<()> {
     let copy = house.files("nas")?;
-    for harm in NO_PHOTOS {
+    for harm in [NO_PHOTOS[0], NO_PHOTOS[1], ONLY_MARKER] {
         house.shell(harm)?;
         let said = job()?.with(1);
         assert!(said.contains("Are both mounted?"), "{said}");
@@ -314,8 +335,7 @@ fn the_lines_for_cron_keep_the_copy() -> Result<()> {
 #[ignore = "needs root and rsync"]
 fn the_job_with_pings_keeps_the_copy() -> Result<()> {
     let house = House::new()?;
-    // The machine has no network.
-    let job = block("docs/backup/runs.md", "$url/start")?.replace("--retry 5", "");
+    let job = job_with_pings()?;
     keeps_the_copy(&house, |kill_at| house.host(&job, kill_at))
 }
 
@@ -324,13 +344,13 @@ fn the_job_with_pings_keeps_the_copy() -> Result<()> {
 fn no_canary_is_written_into_an_empty_mount_point() -> Result<()> {
     let house = House::new()?;
     let job = cron("docs/backup/files.md", "date +")?;
-    house.shell("touch tank/photos/.canary")?;
     house.host(&job, "")?.with(0);
     house.shell("grep -x '[0-9]*' tank/photos/.canary")?;
 
-    house.shell(NO_PHOTOS[0])?;
+    // The line of an earlier manual has left a canary there.
+    house.shell(&format!("{} && touch tank/photos/.canary", NO_PHOTOS[0]))?;
     house.host(&job, "")?.with(1);
-    assert_eq!(house.files("tank/photos")?, "");
+    assert_eq!(house.shell("cat tank/photos/.canary")?, "");
     Ok(())
 }
 
@@ -340,17 +360,18 @@ fn a_dump_that_fails_or_is_killed_replaces_no_good_one() -> Result<()> {
     let house = House::new()?;
     let job = block("docs/backup/runs.md", "pg_dump shop")?;
     let dumps = || house.shell("zcat tank/dumps/*.gz");
-    house.shell("mkdir tank/dumps && echo monday >database")?;
+    house.shell("mkdir tank/dumps && echo monday >database && echo 2030-01-01T02:00Z >now")?;
     house.host(&job, "")?.with(0);
 
     house.shell("rm database")?;
     house.host(&job, "")?.with(1);
     assert_eq!(dumps()?, "monday\n");
 
-    house.shell("echo tuesday >database")?;
+    // A second dump on the same day.
+    house.shell("echo tuesday >database && echo 2030-01-01T14:00Z >now")?;
     house.host(&job, "pg_dump")?.with(KILLED);
     assert_eq!(dumps()?, "monday\n");
     house.host(&job, "")?.with(0);
-    assert!(dumps()?.ends_with("tuesday\n"));
+    assert_eq!(dumps()?, "monday\ntuesday\n");
     Ok(())
 }

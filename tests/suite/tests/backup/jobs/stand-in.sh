@@ -35,6 +35,13 @@ ssh() {
   { dd bs=1 count=200000 status=none && kill_machine; } | sh -c "$*"
 }
 
+# The real date, at the time in the file `now` if a test has written one.
+date() {
+  if [ ! -e /test/now ]; then exec /bin/date "$@"; fi
+  if [ "${2:-}" = -d ]; then exec /bin/date "$1" -d "$(</test/now) $3"; fi
+  exec /bin/date -d "$(</test/now)" "$@"
+}
+
 # The Secret, the claim and the location of a new cluster.
 microk8s() {
   case $* in
@@ -49,6 +56,7 @@ microk8s() {
 case ${0##*/} in
   apk) ;;
   chroot) zfs "${@:3}" ;;
+  date) date "$@" ;;
   microk8s) microk8s "$@" ;;
   mount) dataset=${*: -2:1} && /bin/mount --bind "/test/${dataset%@*}" "${@: -1}" ;;
   pg_dump) cat /test/database && if [ "${kill_at:-}" = pg_dump ]; then kill_machine; fi ;;
