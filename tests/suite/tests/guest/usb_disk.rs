@@ -47,8 +47,10 @@ impl Server {
         Ok(server)
     }
 
+    /// Runs commands a minute later, because syncoid names its snapshots by their second.
     fn run(&self, commands: &str) -> Result<String> {
-        let job = self.guest.spawn(&["sh", "-ec", commands])?;
+        let commands = format!("date -s '+1 minute' >/dev/null\n{commands}");
+        let job = self.guest.spawn(&["sh", "-ec", &commands])?;
         self.guest.wait(&job, 5 * TIMEOUT)
     }
 
@@ -175,7 +177,7 @@ fn the_copies_of_earlier_manuals_go_on_without_a_loss() -> Result<()> {
     // The monthly snapshot is still common, but not the daily one that was sent last.
     server.days("0 1 2")?;
     server.run(&format!("{OF_0_7}\n{EXPORT}"))?;
-    server.days("20 21")?;
+    server.days("20 21 22")?;
     server.run(IMPORT)?;
     let said = server.keeps_all(&refused)?;
     assert!(said.contains("has been modified"), "{said}");
