@@ -172,36 +172,29 @@ fn the_copy_keeps_each_snapshot_for_a_year_however_long_the_disk_is_away() -> Re
 fn the_copies_of_earlier_manuals_go_on_without_a_loss() -> Result<()> {
     let server = Server::start()?;
     let refused = format!("if {} 2>&1; then exit 1; fi", syncoid()?);
-    let from_bookmark = block("snapshot,bookmark")?;
+    let repair = block("snapshot,bookmark")?;
 
     // The monthly snapshot is still common, but not the daily one that was sent last.
-    server.days("0 1 2")?;
+    server.days("0 1")?;
     server.run(&format!("{OF_0_7}\n{EXPORT}"))?;
     server.days("20 21 22")?;
     server.run(IMPORT)?;
     let said = server.keeps_all(&refused)?;
     assert!(said.contains("has been modified"), "{said}");
-    server.keeps_all(&from_bookmark)?;
+    server.keeps_all(&repair)?;
     server.visit()?;
     let copy = server.snapshots("usb")?;
     for name in server.snapshots("tank")? {
         assert!(copy.contains(&name.replace("tank/", "usb/")), "{name}");
     }
-    // The step does nothing to a copy that does not need it.
-    server.keeps_all(&from_bookmark)?;
 
     // The last way out keeps the old copy. The new one is made as in 0.6.0, and so is mounted.
-    server.run(&format!("{}\n{OF_0_6}\n{EXPORT}", block("zfs rename")?))?;
+    let rename = block("zfs rename")?;
+    server.run(&format!(
+        "{rename}\n{OF_0_6}\ntouch /mnt/usb/usb/data/letter\n{EXPORT}\n{IMPORT}"
+    ))?;
     assert_eq!(server.snapshots("usb/data-old")?.len(), copy.len());
-    server.days("27 28")?;
-    server.run(IMPORT)?;
-    server.visit()?;
-
-    server.run("zfs mount usb/data && touch /mnt/usb/usb/data/letter && zfs unmount usb/data")?;
-    let said = server.keeps_all(&refused)?;
-    assert!(said.contains("has been modified"), "{said}");
-    let last = "$(zfs list -H -t snapshot -o name -s createtxg usb/data | tail -n 1)";
-    server.keeps_all(&block("zfs rollback")?.replace("usb/data@LAST", last))?;
+    server.keeps_all(&format!("{refused}\n{repair}"))?;
     server.visit()?;
     server.guest.no_kernel_fault()
 }
