@@ -59,6 +59,10 @@ label_values! {
         Import = "import",
         /// Check what the disks of its pool share, because most of them have errors.
         Check = "check",
+        /// Leave it disconnected: its pool went back to an older state, and it has a newer one.
+        Newer = "newer",
+        /// Leave it disconnected for another reason, which its action gives.
+        Leave = "leave",
     }
 }
 

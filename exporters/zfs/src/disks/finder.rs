@@ -222,6 +222,7 @@ impl Places {
                 }),
                 earlier: history.earlier(guid),
                 has_failed: false,
+                side: history.pool(name).and_then(|past| past.sides.of(guid)),
             });
         }
         members

@@ -1,11 +1,13 @@
 //! Adds to the reports of all pools what ZFS does not know: which disks are connected, what they
 //! did before the import, and how they do in other pools. Pure functions.
 
+use std::cmp::Reverse;
+
 use gjallarhorn_zfs::parse::model::{Class, Pool, SpareState, Vdev, VdevState};
 use gjallarhorn_zfs::parse::repair::Step;
 
 use super::Disk;
-use crate::history::{Damage, History};
+use crate::history::{Damage, History, Side};
 use crate::observe::spare_state;
 
 /// Where the disk of a device is.
@@ -37,6 +39,8 @@ pub(crate) struct Member {
     /// ZFS has thrown its disk out: now, before the import or in another pool. Never set for a
     /// spare or cache.
     pub(super) has_failed: bool,
+    /// What its disk has that its pool does not have.
+    pub(super) side: Option<Side>,
 }
 
 impl Member {
@@ -45,6 +49,11 @@ impl Member {
             self.disk.state,
             Some(VdevState::Online | VdevState::Degraded)
         )
+    }
+
+    /// Whether its pool went back to an older state than the one on this device.
+    pub(super) fn is_newer(&self) -> bool {
+        matches!(self.side, Some(Side::Newer { .. }))
     }
 
     /// Whether it is a spare or a cache.
@@ -123,6 +132,31 @@ pub(crate) fn correct(
                 },
             ));
         }
+    }
+    put_newer_first(members);
+}
+
+/// Moves the disks with a newer state than their pool to the start of the order, the newest first.
+/// A message names only the first disk.
+fn put_newer_first(members: &mut [Member]) {
+    if !members.iter().any(Member::is_newer) {
+        return;
+    }
+
+    let mut repairs = Vec::new();
+    for member in members {
+        let is_newer = member.is_newer() && !member.is_apart();
+        // A newer disk has no step of its own if it is a spare in use, or is being replaced.
+        if is_newer {
+            member.disk.repair.get_or_insert((0, Step::Replace));
+        }
+        if let Some((order, _)) = &mut member.disk.repair {
+            repairs.push((Reverse(member.side), order));
+        }
+    }
+    repairs.sort();
+    for (place, (_, order)) in (1..).zip(repairs) {
+        *order = place;
     }
 }
 

@@ -1,6 +1,7 @@
 //! The history of the pools, which is kept over a restart because the kernel does not have it:
 //! which pools should be present, the last complete scrub (ZFS overwrites it with the next resilver
-//! or canceled scrub), which disks still have to be resilvered, and their errors and faults.
+//! or canceled scrub), which disks still have to be resilvered, which have the newest state, and
+//! their errors and faults.
 //!
 //! Pure functions; the role stores the history in the state folder.
 
@@ -12,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use drops::Drops;
 pub(crate) use outdated::Outdated;
 use outdated::mark;
+pub(crate) use sides::{Side, Sides};
 pub(crate) use troubles::Damage;
 use troubles::Trouble;
 
@@ -19,6 +21,7 @@ use crate::identity::Identity;
 
 mod drops;
 mod outdated;
+mod sides;
 #[cfg(test)]
 mod tests;
 mod troubles;
@@ -75,6 +78,9 @@ pub(crate) struct PoolHistory {
     pub resilver: Option<u64>,
     /// Disks that were unavailable and are not resilvered yet, by guid.
     pub outdated: BTreeMap<u64, Outdated>,
+    /// Which of its disks have its newest state.
+    #[serde(skip_serializing_if = "Sides::is_empty")]
+    pub sides: Sides,
     /// The boot id when it was last seen open.
     pub boot: Option<String>,
     /// Since when it is absent.
@@ -236,6 +242,9 @@ impl History {
         if let Some(past) = self.pools.get_mut(name) {
             past.guid = report.guid.or(past.guid);
             past.update(report);
+            if past.sides.update(report, present.boot) {
+                past.outdated.clear();
+            }
             mark(&mut past.outdated, report, present.now);
         }
         self.note_troubles(name, report, present);

@@ -7,7 +7,7 @@ use gjallarhorn_zfs::parse::repair::Step;
 use super::command::{MAPPED, PARTITION, for_user, quoted};
 use super::survey::{Member, Presence};
 use crate::families::Next;
-use crate::history::Damage;
+use crate::history::{Damage, Side};
 
 #[cfg(test)]
 mod tests;
@@ -36,12 +36,16 @@ pub(crate) struct Advice {
 /// The advice for one of `all` members of the pools of a host.
 pub(crate) fn advise(member: &Member, all: &[Member]) -> Advice {
     let case = Case::new(member, all);
-    let for_pool = if most_have_errors(&member.disk.pool, all) {
+    // `zpool clear` and `zpool scrub` would take a newer disk back if it is connected.
+    let is_back = all
+        .iter()
+        .any(|other| other.is_newer() && other.disk.pool == member.disk.pool);
+    let for_pool = if most_have_errors(&member.disk.pool, all) && !is_back {
         Some(case.action(Next::Check))
     } else {
         None
     };
-    let next = next(member, for_pool.is_some()).map(|next| (next, case.action(next)));
+    let next = next(&case, for_pool.is_some()).map(|next| (next, case.action(next)));
     Advice {
         next,
         for_pool,
@@ -64,7 +68,8 @@ fn most_have_errors(pool: &str, all: &[Member]) -> bool {
 }
 
 /// The next step for a device.
-fn next(member: &Member, most_have_errors: bool) -> Option<Next> {
+fn next(case: &Case<'_>, most_have_errors: bool) -> Option<Next> {
+    let member = case.member;
     // A disk that ZFS has thrown out is not cured by finding it again.
     let is_missed = matches!(
         member.disk.state,
@@ -72,7 +77,9 @@ fn next(member: &Member, most_have_errors: bool) -> Option<Next> {
     ) && !member.earlier.fault;
     let is_removed = member.disk.state == Some(VdevState::Removed);
     Some(match (member.disk.repair?.1, &member.presence) {
+        _ if member.is_newer() => Next::Newer,
         (Step::Wait, _) => Next::Wait,
+        _ if case.other_state().is_some() => Next::Leave,
         (Step::Reconnect, _) => Next::Reconnect,
         // The disk is there, and ZFS looks for it under its old name.
         (_, Presence::Moved(_)) if is_missed => Next::Import,
@@ -127,6 +134,7 @@ impl<'a> Case<'a> {
             ""
         };
         let (first, otherwise) = match next {
+            Next::Newer | Next::Leave => return self.warning(),
             Next::Wait => {
                 return format!(
                     "Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {pool}`."
@@ -167,6 +175,32 @@ impl<'a> Case<'a> {
         } else {
             both
         }
+    }
+
+    /// The device on the disk that has another state than its pool; a newer one if there is any.
+    fn other_state(&self) -> Option<&Member> {
+        let parts = self.parts.iter().copied();
+        parts
+            .filter(|part| part.side.is_some())
+            .max_by_key(|part| (part.is_newer(), part.disk.guid == self.member.disk.guid))
+    }
+
+    /// Why the disk must stay out. The text has no command, because zed takes a disk back as soon
+    /// as it is connected, and only the steps of the runbook prevent that.
+    fn warning(&self) -> String {
+        let cause = self.other_state().unwrap_or(self.member);
+        let pool = &cause.disk.pool;
+        let name = &self.member.disk.name;
+        if cause.side == Some(Side::Abandoned) {
+            return format!(
+                "The disk ({name}) still has the older state of pool {pool}, and ZFS could go back to it again. Do not bring \
+                 it online. Erase it and put it back as step 1 of the runbook ZfsPoolDegraded says."
+            );
+        }
+        format!(
+            "Pool {pool} went back to an older state, and the disk ({name}) has newer data. Leave that disk disconnected: ZFS \
+             would overwrite it by itself. Recover the data as step 1 of the runbook ZfsPoolDegraded says."
+        )
     }
 
     /// The commands after which a sound disk counts again.

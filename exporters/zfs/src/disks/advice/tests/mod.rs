@@ -7,6 +7,8 @@ use crate::disks::tests::vdev;
 use crate::disks::{Bays, Finder, advise, correct};
 use crate::history::{History, Present};
 
+mod sides;
+
 const COPY: &str = "first copy the partitions to the empty new disk NEW: \
                     `sudo sgdisk /dev/disk/by-id/ata-sda -R /dev/disk/by-id/NEW && sudo sgdisk -G /dev/disk/by-id/NEW`";
 
