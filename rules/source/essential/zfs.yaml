@@ -66,6 +66,10 @@ groups:
       first: >-
         {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
         {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+      # The first line, after the pool, if the first disk has a newer state than the pool.
+      went_back: went back to an older state. Do not connect the newer disk ({{ $name }})
+      newer_disks: query (printf `zfs_disk_repair_order{%s,step="newer"}` $p)
+      older_state: '{{ $labels.pool }} was imported from disks that had left it earlier. It lacks all that was written after they left.'
       is_resilvering: >-
         query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)
       uses_failed: query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)
@@ -189,6 +193,9 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, SUSPENDED alert cleared
           action: >-
+            ${here}
+            {{ range query (printf `zfs_disk_info{%s} and on (vdev) zfs_disk_repair_order{%s,step="newer"}` $p $p) -}}
+            Leave the disk ({{ .Labels.name }}) disconnected: it has newer data than the pool. {{ end -}}
             Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear ${pool}`.
             Do not reboot before that: unsaved writes are still in memory.
           description: >-
@@ -374,6 +381,7 @@ groups:
           summary: >-
             {{ $below := print $labels.vdev "/.*" }}${repairs} ${first}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
+            {{- if eq $step "newer" }} ${went_back}{{ else }}
             {{- if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p) }} DEGRADED,{{ end }}
             can lose 0 more disks.
             {{ if eq $step "replace" }}Replace {{ $name }} now
@@ -381,9 +389,10 @@ groups:
             {{- else if eq $step "online" }}Bring {{ $name }} online now
             {{- else if eq $step "import" }}Disk ({{ $name }}) has a new name
             {{- else if eq $step "reconnect" }}Reconnect {{ $name }} now
+            {{- else if eq $step "leave" }}Do not connect {{ $name }} yet
             {{- else if or (eq $step "wait") (${is_resilvering}) }}Resilvering
             ${time_left}
-            {{- else }}See sudo zpool status ${pool}{{ end }}
+            {{- else }}See sudo zpool status ${pool}{{ end }}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared
           action: >-
@@ -391,7 +400,8 @@ groups:
             ${repair}
           description: >-
             {{ $below := print $labels.vdev "/.*" }}${repairs}
-            If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.
+            {{ if ${newer_disks} }}${older_state}
+            {{- else }}If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.{{ end }}
             ${repair_list}
           guid: >-
             {{ $below := print $labels.vdev "/.*" }}${repairs} ${first}
@@ -442,6 +452,7 @@ groups:
             {{ $spare := query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p) -}}
             {{ $alone := false }}{{ if eq (len $repairs) 1 }}{{ $alone = and (ne $step "check") (ne (first $repairs).Labels.state "online") }}{{ end -}}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
+            {{- if eq $step "newer" }} ${went_back}{{ else }}
             {{- if gt (len $lost) 1 }} lost {{ len $lost }} disks{{ $alone = false }}
             {{- else if $lost }} lost a disk
             {{- else if $log }} lost a log device
@@ -456,10 +467,11 @@ groups:
             {{- else if eq $step "check" }}Replace no disk yet, check controller and cables
             {{- else if eq $step "online" }}Bring {{ if $alone }}it{{ else }}{{ $name }}{{ end }} online
             {{- else if eq $step "import" }}{{ if $alone }}It{{ else }}One{{ end }} has a new name
+            {{- else if eq $step "leave" }}Do not connect {{ if $alone }}it{{ else }}{{ $name }}{{ end }} yet
             {{- else if or (eq $step "wait") (${is_resilvering}) }}{{ if $spare }}Spare is resilvering{{ else }}Resilvering{{ end }}
             ${time_left}
             {{- else if $spare }}A spare has taken over
-            {{- else }}See sudo zpool status ${pool}{{ end }}
+            {{- else }}See sudo zpool status ${pool}{{ end }}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared
           action: >-
@@ -467,8 +479,9 @@ groups:
             ${repair}
           description: >-
             {{ $below := ".*" }}${repairs}
+            {{ if ${newer_disks} }}${older_state}{{ else -}}
             {{ $labels.pool }} {{ if ${uses_failed} }}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.
-            {{- else }}is DEGRADED, but still serves all its data.{{ end }}
+            {{- else }}is DEGRADED, but still serves all its data.{{ end }}{{ end }}
             ${repair_list}
           guid: >-
             {{ $below := ".*" }}${repairs} ${first}
