@@ -78,6 +78,17 @@ impl Guest {
             .map(drop)
     }
 
+    /// Restarts a guest with systemd without a shutdown, as after a power cut.
+    ///
+    /// # Errors
+    /// When it does not come back.
+    pub fn reset(&self) -> Result<()> {
+        rig("reset")
+            .arg(self.folder.path())
+            .run(BUILD_AND_BOOT)
+            .map(drop)
+    }
+
     /// Runs a command to its end and returns its output.
     ///
     /// # Errors

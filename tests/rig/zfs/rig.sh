@@ -17,6 +17,7 @@
 #   rig.sh wait [--timeout S] DIR JOB             output and exit status of a JOB (default 120 s, then 124)
 #   rig.sh put DIR FILE PATH                      copy a file into the guest, executable bit included
 #   rig.sh reboot DIR                             restart it (with --init systemd) and wait until it is back
+#   rig.sh reset DIR                              the same without a shutdown, as after a power cut
 #   rig.sh faults DIR                             kernel faults seen so far; exit status 1 if there are any
 #   rig.sh stop DIR                               switch it off; DIR keeps console and share/
 #
@@ -28,7 +29,7 @@ export PATH=$PATH:/usr/sbin:/sbin
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
 fail() { echo "rig.sh: $2" >&2; exit "$1"; }
-usage() { sed -n '2,27s/^# \{0,1\}//p' "$here/rig.sh" >&2; exit 64; }
+usage() { sed -n '2,28s/^# \{0,1\}//p' "$here/rig.sh" >&2; exit 64; }
 alive() { [ -s "$1/pid" ] && kill -0 "$(cat "$1/pid")" 2>/dev/null; }
 
 # KVM only where the processor's own virtualisation is behind it: other back ends take a stock guest
@@ -137,11 +138,11 @@ boot() {
 }
 
 # A new qemu, because a reset of the old one can stall Linux 6.1 for many minutes.
-reboot() {
+reboot() { # DIR [hard]
   local dir=$1 pid
   pid=$(cat "$dir/pid")
   rm -f "$dir/ctl/ready"
-  spawn "$dir" -- systemctl reboot >/dev/null
+  if [ -n "${2:-}" ]; then kill "$pid"; else spawn "$dir" -- systemctl reboot >/dev/null; fi
   timeout 900 tail --pid="$pid" -f /dev/null || fail 125 "the guest does not stop"
   # shellcheck source=/dev/null # the variables of `start`
   . "$dir/machine"
@@ -224,6 +225,7 @@ case $verb in
   wait) [ $# -eq 2 ] || usage; collect "$limit" "$@" ;;
   put) [ $# -eq 3 ] || usage; put "$@" ;;
   reboot) [ $# -eq 1 ] || usage; reboot "$1" ;;
+  reset) [ $# -eq 1 ] || usage; reboot "$1" hard ;;
   faults) [ $# -eq 1 ] || usage; faults "$1" ;;
   stop) [ $# -eq 1 ] || usage; stop "$1" ;;
   *) usage ;;

@@ -8,6 +8,7 @@ mod procedures;
 mod random;
 mod reboot;
 mod root_pools;
+mod sides;
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

@@ -5,7 +5,7 @@ use gjallarhorn_suite::{runbook, tree};
 
 use super::*;
 
-const PROCEDURES: &str = "docs/procedures/zfs.md";
+pub(super) const PROCEDURES: &str = "docs/procedures/zfs.md";
 const DATA_ERRORS: &str = "rules/runbooks/ZfsDataErrors.md";
 const SPARE_FAILED: &str = "rules/runbooks/ZfsSpareFailed.md";
 const TANK: (&str, &str) = ("POOL", "tank");
@@ -16,8 +16,11 @@ type Case = fn(&Owner) -> Result<()>;
 #[ignore = "needs root and a virtual machine with OpenZFS"]
 fn the_procedures_lose_no_file_and_move_no_dataset() -> Result<()> {
     let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
-    let owner = Owner::start()?;
-    let cases: [(&str, Case); 7] = [
+    let guest = Guest::start(&[])?;
+    guest.put(&program("gjallarhorn-exporter")?, EXPORTER)?;
+    let owner = Owner::of(guest)?;
+    owner.scene("pools_with_replica; start_container; intact")?;
+    let cases: [(&str, Case); 8] = [
         ("the replica", imports_the_replica),
         ("a damaged file", restores_a_damaged_file),
         ("a full pool", frees_a_full_pool),
@@ -25,6 +28,7 @@ fn the_procedures_lose_no_file_and_move_no_dataset() -> Result<()> {
         ("a busy pool", exports_a_busy_pool),
         ("a failed spare", replaces_the_spare),
         ("a failed disk", replaces_a_disk),
+        ("a mounted child", unlocks_above_a_mounted_child),
     ];
     all_of(cases.map(|(name, case)| {
         let result = case(&owner).and_then(|()| owner.scene("intact").map(drop));
@@ -34,14 +38,12 @@ fn the_procedures_lose_no_file_and_move_no_dataset() -> Result<()> {
     owner.guest.no_kernel_fault()
 }
 
-struct Owner {
-    guest: Guest,
+pub(super) struct Owner {
+    pub(super) guest: Guest,
 }
 
 impl Owner {
-    fn start() -> Result<Owner> {
-        let guest = Guest::start(&[])?;
-        guest.put(&program("gjallarhorn-exporter")?, EXPORTER)?;
+    pub(super) fn of(guest: Guest) -> Result<Owner> {
         let sudo = Package::unpack("sudo")?;
         guest.put(&sudo.file("bin/sudo"), "/usr/bin/sudo")?;
         for name in ["sudoers.so", "libsudo_util.so.0"] {
@@ -49,30 +51,35 @@ impl Owner {
             guest.put(&sudo.file(&path), &format!("/usr/{path}"))?;
         }
         let owner = Owner { guest };
-        owner.scene("owner_with_sudo; pools_with_replica; start_container; intact")?;
+        owner.scene("owner_with_sudo")?;
         Ok(owner)
     }
 
     /// Runs a line as root, with the functions of the scene.
-    fn scene(&self, line: &str) -> Result<String> {
+    pub(super) fn scene(&self, line: &str) -> Result<String> {
         steps(&self.guest, &format!(". /rig/owner; {line}"))
     }
 
-    fn shows(&self, line: &str, words: &str) -> Result<()> {
+    pub(super) fn shows(&self, line: &str, words: &str) -> Result<()> {
         let said = self.scene(line)?;
         ensure!(said.contains(words), "`{line}` lacks `{words}`:\n{said}");
         Ok(())
     }
 
     /// Runs commands as the user, until one fails.
-    fn types(&self, commands: &str) -> Result<String> {
+    pub(super) fn types(&self, commands: &str) -> Result<String> {
         let user = "setpriv --reuid owner --regid owner --clear-groups env PATH=/usr/bin bash -ec";
         let words: Vec<_> = user.split(' ').chain([commands]).collect();
         self.guest.run(&words)
     }
 
     /// Runs the block of a page that has these words, with values for its placeholders.
-    fn pastes(&self, page: &str, words: &str, values: &[(&str, &str)]) -> Result<String> {
+    pub(super) fn pastes(
+        &self,
+        page: &str,
+        words: &str,
+        values: &[(&str, &str)],
+    ) -> Result<String> {
         let mut block = runbook::block_with(&tree::read(&checkout().join(page))?, words)?;
         for (placeholder, value) in values {
             block = block.replace(placeholder, value);
@@ -93,7 +100,7 @@ impl Owner {
     }
 }
 
-fn fails_with(result: Result<String>, words: &str) -> Result<()> {
+pub(super) fn fails_with(result: Result<String>, words: &str) -> Result<()> {
     let error = result.err().context(format!("no failure with `{words}`"))?;
     ensure!(format!("{error:#}").contains(words), "{error:#}");
     Ok(())
@@ -191,4 +198,14 @@ fn replaces_a_disk(owner: &Owner) -> Result<()> {
         "{status}"
     );
     Ok(())
+}
+
+fn unlocks_above_a_mounted_child(owner: &Owner) -> Result<()> {
+    owner.scene("stop_container; lock_above_a_child")?;
+    owner.pastes(PROCEDURES, "zfs unmount", &[("CHILD", "tank/safe/open")])?;
+    // The page has its reader move away the files that are in the folder now.
+    let files = owner.scene("find /tank/safe -type f")?;
+    ensure!(files.is_empty(), "{files}");
+    owner.mounts()?;
+    owner.scene("start_container").map(drop)
 }
