@@ -32,8 +32,8 @@ groups:
           * on (volume) group_left (namespace, persistentvolumeclaim)
           topk by (volume) (1, label_replace(kube_persistentvolumeclaim_info{volumename!=""}, "volume", "$1", "volumename", "(.*)"))
         )
-      quoted_pool: '{{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}'
-      quoted_dataset: '{{ reReplaceAll "^(.* .*)$" "''$1''" $labels.dataset }}'
+      quoted_pool: '{{ $labels.pool | ${quote} }}'
+      quoted_dataset: '{{ $labels.dataset | ${quote} }}'
       # For the lock screen: the end of a long name.
       shorten: reReplaceAll "^.{2,}(.{27})$" "…$1"
       subject: >-
@@ -141,7 +141,7 @@ groups:
           action: >-
             Load the key: `sudo zfs load-key
             {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-            {{ reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root }}{{ else }}DATASET{{ end }}`.
+            {{ (. | sortByLabel "dataset" | first).Labels.encryption_root | ${quote} }}{{ else }}DATASET{{ end }}`.
             Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
           description: >-
             Encrypted data on {{ $labels.pool }} could be used before the last boot, and its key is not loaded now. Programs may

@@ -3,7 +3,7 @@
 # How these rules are made, so that a new one is made the same way:
 # - One alert per pool, vdev or disk. What can change while it fires goes into the annotations, not into the labels.
 # - Every join says `on (job, instance, pool)`: two hosts may each have a pool of the same name.
-# - A command that can be copied has the term `pool`, which puts the name in quotes if it has a space.
+# - A command that can be copied has the term `pool`, which quotes the name for a shell.
 # - The exporter names a disk, and decides which comes first and what to do. No alert depends on that: an older exporter does not.
 # - `summary` is the line on a locked phone: host, what, consequence or number, first thing to do; at most 100 characters.
 # - `over` is the line when the alert ends; at most 80 characters. It says that the alert cleared, never that the pool is fine:
@@ -54,7 +54,7 @@ groups:
         ))
       # Parts of texts.
       pool: >-
-        {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}
+        {{ $labels.pool | ${quote} }}
       # Sets $p to the matchers of the pool.
       here: >-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -86,7 +86,7 @@ groups:
         sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}
       # The sentences here are for an exporter that has none.
       repair: >-
-        {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
+        {{ $pool := $labels.pool | ${quote} -}}
         {{ range $first -}}
         {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
         {{ if $next }}{{ (first $next).Labels.action }}
@@ -135,7 +135,7 @@ groups:
       disk_name: >-
         {{ range $info }} ({{ .Labels.name }}){{ end }}
       smartctl: >-
-        `sudo smartctl -iHA {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
+        `sudo smartctl -iHA {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path | ${quote} }}`
       # How the disk that is the dot is replaced.
       steps: >-
         {{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
@@ -153,7 +153,7 @@ groups:
       free_space: >-
         {{ $holder := "" }}{{ with ${holders} }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set := $labels.pool }}{{ range ${holders} }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
-        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
+        {{ $set = $set | ${quote} -}}
         {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation ${pool}`
         {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`.
         The runbook says which must stay, and how to destroy the others{{ end }}.

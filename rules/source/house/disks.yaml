@@ -53,7 +53,7 @@ groups:
             {{ stripPort $labels.instance }}: disk {{ $labels.device }}, new bad sectors alert cleared
           action: >-
             ${current_labels}
-            Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{ $labels.device }}`.
+            Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long {{ print "/dev/" $labels.device | ${quote} }}`.
           description: >-
             The disk cannot read these sectors. What was in them is lost, unless a pool or a backup has it.
           runbook_url: /runbooks/DiskBadSectors

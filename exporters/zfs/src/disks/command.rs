@@ -1,20 +1,12 @@
 //! Writes the command that replaces a device. Pure functions.
 
+use gjallarhorn_text::shell::argument;
 use gjallarhorn_zfs::parse::model::{Class, Vdev, VdevKind};
 
 /// A new partition, without its number.
 pub(super) const PARTITION: &str = "/dev/disk/by-id/NEW-part";
 /// A new device of the device mapper.
 pub(super) const MAPPED: &str = "/dev/mapper/NEW";
-
-/// The name of a pool for a shell. A space is the only letter in it that needs quotes.
-pub(super) fn quoted(pool: &str) -> String {
-    if pool.contains(' ') {
-        format!("'{pool}'")
-    } else {
-        pool.to_owned()
-    }
-}
 
 /// Whether the device is a partition whose path does not say which.
 pub(super) fn hides_partition(vdev: &Vdev) -> bool {
@@ -28,7 +20,7 @@ pub(super) fn hides_partition(vdev: &Vdev) -> bool {
 /// The command with `NEW` for the name of the new disk. The old one is given by its guid, which
 /// means no other disk after a reboot.
 pub(super) fn replace(pool: &str, vdev: &Vdev, guid: u64, partition: Option<u32>) -> String {
-    let pool = quoted(pool);
+    let pool = argument(pool);
     let path = vdev.path.as_deref().unwrap_or_default();
     let is_mapped = ["/dev/mapper/", "/dev/dm-", "/dev/disk/by-id/dm-"]
         .iter()

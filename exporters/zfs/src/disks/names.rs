@@ -43,7 +43,7 @@ impl<'a> Names<'a> {
                 self.ending(disk, |disk| disk.wwn.as_deref())?
             ))
         })?;
-        Some(self.with_bay(disk, number))
+        Some(self.with_bay(disk, without_backticks(&number)))
     }
 
     /// The bay of a disk; `None` if another disk is in a bay of that name, which must not be
@@ -63,7 +63,7 @@ impl<'a> Names<'a> {
         if is_taken {
             return None;
         }
-        Some(bay.to_owned())
+        Some(without_backticks(bay))
     }
 
     /// The name of a device of a pool, which has at least its guid.
@@ -71,7 +71,7 @@ impl<'a> Names<'a> {
         if vdev.kind == VdevKind::File
             && let Some(path) = &vdev.path
         {
-            return format!("file {path}");
+            return format!("file {}", without_backticks(path));
         }
         self.name(disk)
             .unwrap_or_else(|| self.with_bay(disk, format!("guid {guid} (serial unknown)")))
@@ -119,6 +119,11 @@ impl<'a> Names<'a> {
             own.to_owned()
         })
     }
+}
+
+/// A name stands before the commands of an action, where a backtick would begin one.
+fn without_backticks(name: &str) -> String {
+    name.replace('`', "'")
 }
 
 fn has_number(disk: &Identity) -> bool {

@@ -1,10 +1,11 @@
 //! Decides the next step for a disk, and puts it into words. Messages, the page of an alert and
 //! `explain` show these words. Pure functions.
 
+use gjallarhorn_text::shell::argument;
 use gjallarhorn_zfs::parse::model::VdevState;
 use gjallarhorn_zfs::parse::repair::Step;
 
-use super::command::{MAPPED, PARTITION, for_user, quoted};
+use super::command::{MAPPED, PARTITION, for_user};
 use super::survey::{Member, Presence};
 use crate::families::Next;
 use crate::history::{Damage, Side};
@@ -124,7 +125,7 @@ impl<'a> Case<'a> {
     fn action(&self, next: Next) -> String {
         let disk = &self.member.disk;
         let name = &disk.name;
-        let pool = quoted(&disk.pool);
+        let pool = argument(&disk.pool);
         let replace = self
             .replacement()
             .unwrap_or_else(|| format!("`{}`, where NEW is the new disk", for_user(&disk.replace)));
@@ -210,7 +211,7 @@ impl<'a> Case<'a> {
                 .iter()
                 .filter(|part| part.disk.repair.is_some())
                 .map(|part| {
-                    let pool = quoted(&part.disk.pool);
+                    let pool = argument(&part.disk.pool);
                     let guid = part.disk.guid;
                     // An online device lacks only data. Only `clear` takes a fault back.
                     match part.disk.state {
@@ -235,7 +236,8 @@ impl<'a> Case<'a> {
                 let Presence::Moved(path) = &part.presence else {
                     return None;
                 };
-                let pool = quoted(&part.disk.pool);
+                let path = argument(path);
+                let pool = argument(&part.disk.pool);
                 let guid = part.disk.guid;
                 Some(format!(
                     "sudo zpool set path={path} {pool} {guid} && sudo zpool online {pool} {guid}"
@@ -248,7 +250,7 @@ impl<'a> Case<'a> {
         if takes_whole_disk(self.member) {
             return None;
         }
-        let mut steps = vec![match self.table() {
+        let mut steps = vec![match self.table().map(argument) {
             Some(table) => format!(
                 "first copy the partitions to the empty new disk NEW: `sudo sgdisk {table} -R /dev/disk/by-id/NEW && sudo sgdisk -G /dev/disk/by-id/NEW`"
             ),

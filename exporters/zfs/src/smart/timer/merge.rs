@@ -1,5 +1,7 @@
 //! Adds what came of a disk in this run to what was known of it, and names the disks.
 
+use gjallarhorn_text::shell::argument;
+
 use super::ask::{Outcome, Run};
 use super::devices::Device;
 use super::volumes::{self, Membership};
@@ -67,7 +69,7 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
         .as_ref()
         .or(device.kind.as_ref())
         .map(|kind| format!("-d {kind} "));
-    disk.arguments = kind.unwrap_or_default() + &device.path;
+    disk.arguments = kind.unwrap_or_default() + &argument(&device.path);
     disk
 }
 

@@ -309,3 +309,13 @@ fn no_disk_is_replaced_while_most_have_errors() {
         assert!(with_errors(counts)[0].starts_with("Replace the disk"));
     }
 }
+
+#[test]
+fn names_stay_one_argument_and_begin_no_command() {
+    let root = host(&[("sda", 10), ("sdb", 20)], false);
+    put(root.path(), "sys/class/block/sdb/device/serial", "A`B").unwrap();
+    let mut pools = [mirror("my pool", 2, device(22, VdevState::Offline))];
+    let actions = actions(&root, &mut pools, &mut History::default());
+    let beginning = "Run `sudo zpool online 'my pool' 22`. If the disk (serial A'B) is broken";
+    assert!(actions[0].starts_with(beginning), "{actions:?}");
+}
