@@ -166,7 +166,7 @@ fn an_ordinary_lost_disk_is_not_newer() {
         (&["AB"], "Ab", "B replace"),
         (&["AB", "Ab"], "Ab", "B replace"),
         // Both disks left together.
-        (&["AB", "aB!"], "Ab", "B replace"),
+        (&["AB", "aB!"], "Ab", "B replace, A wait"),
         // A was replaced.
         (&["AB", "aB", "CB"], "Cb", "B replace"),
     ] {
