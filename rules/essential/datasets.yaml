@@ -340,11 +340,11 @@ groups:
       severity: warning
     annotations:
       action: |-
-        See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`. {{ if $labels.persistentvolumeclaim -}}
+        See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{ $labels.dataset | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. {{ if $labels.persistentvolumeclaim -}}
         Make the claim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} larger, in Git if it comes from there. The runbook has the steps.
         {{- else -}}
         Delete something, or raise the limit: `sudo zfs set {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}}
-        =SIZE {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`.{{ end }}
+        =SIZE {{ $labels.dataset | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`.{{ end }}
       condition: 100 * zfs_dataset_quota_used_ratio >= 90
       description: |-
         When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has.
@@ -368,7 +368,7 @@ groups:
     annotations:
       action: |-
         Load the key: `sudo zfs load-key {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-        {{ reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root }}{{ else }}DATASET{{ end }}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
+        {{ (. | sortByLabel "dataset" | first).Labels.encryption_root | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ else }}DATASET{{ end }}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
       condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected
       description: Encrypted data on {{ $labels.pool }} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -428,7 +428,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See what takes up the space: `sudo zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Stop what writes too much, or order disks.'
+      action: 'See what takes up the space: `sudo zfs list -o space -r {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. Stop what writes too much, or order disks.'
       condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
       description: |-
         {{ $labels.pool }} has been growing for days, and every write fails when it is full.

@@ -231,7 +231,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{ $labels.device }}`.
+        Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long {{ print "/dev/" $labels.device | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`.
       condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d]) > 0
       description: The disk cannot read these sectors. What was in them is lost, unless a pool or a backup has it.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

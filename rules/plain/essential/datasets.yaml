@@ -28,11 +28,11 @@ groups:
       severity: warning
     annotations:
       action: |-
-        See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`. {{ if $labels.persistentvolumeclaim -}}
+        See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{ $labels.dataset | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. {{ if $labels.persistentvolumeclaim -}}
         Make the claim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} larger, in Git if it comes from there. The runbook has the steps.
         {{- else -}}
         Delete something, or raise the limit: `sudo zfs set {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}}
-        =SIZE {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset }}`.{{ end }}
+        =SIZE {{ $labels.dataset | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`.{{ end }}
       description: |-
         When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has.
         {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (90 - 5) / 100)` $labels.instance $labels.dataset) }} Its snapshots hold {{ humanize1024 .Value }}B.{{ end }}
@@ -55,7 +55,7 @@ groups:
     annotations:
       action: |-
         Load the key: `sudo zfs load-key {{ with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-        {{ reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root }}{{ else }}DATASET{{ end }}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
+        {{ (. | sortByLabel "dataset" | first).Labels.encryption_root | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ else }}DATASET{{ end }}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
       description: Encrypted data on {{ $labels.pool }} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, locked dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetLocked
@@ -125,7 +125,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See what takes up the space: `sudo zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Stop what writes too much, or order disks.'
+      action: 'See what takes up the space: `sudo zfs list -o space -r {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. Stop what writes too much, or order disks.'
       description: |-
         {{ $labels.pool }} has been growing for days, and every write fails when it is full.
         {{- range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool) }} {{ .Labels.dataset }} grew by {{ humanize1024 .Value }}B in four days

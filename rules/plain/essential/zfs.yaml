@@ -9,7 +9,11 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Do not reboot before that: unsaved writes are still in memory.'
+      action: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ range query (printf `zfs_disk_info{%s} and on (vdev) zfs_disk_repair_order{%s,step="newer"}` $p $p) -}}
+        Leave the disk ({{ .Labels.name }}) disconnected: it has newer data than the pool. {{ end -}}
+        Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. Do not reboot before that: unsaved writes are still in memory.
       description: |-
         Too many disks of {{ $labels.pool }} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.
         {{- "" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -47,7 +51,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `sudo zpool clear {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
       description: |-
         {{ $labels.pool }} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.
         {{- "" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -113,7 +117,7 @@ groups:
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
         {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
         {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
-        {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
+        {{ $pool := $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
         {{ range $first -}}
         {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
         {{ if $next }}{{ (first $next).Labels.action }}
@@ -127,7 +131,8 @@ groups:
       description: |-
         {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
-        If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.
+        {{ if query (printf `zfs_disk_repair_order{%s,step="newer"}` $p) }}{{ $labels.pool }} was imported from disks that had left it earlier. It lacks all that was written after they left.
+        {{- else }}If one more disk of the same vdev fails, all data on {{ $labels.pool }} is lost.{{ end }}
         {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }}
         {{- if $new }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
@@ -155,15 +160,17 @@ groups:
         {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
         {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
         {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
+        {{- if eq $step "newer" }} went back to an older state. Do not connect the newer disk ({{ $name }}){{ else }}
         {{- if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p) }} DEGRADED,{{ end }} can lose 0 more disks. {{ if eq $step "replace" }}Replace {{ $name }} now
         {{- else if eq $step "check" }}Replace no disk yet, check controller and cables
         {{- else if eq $step "online" }}Bring {{ $name }} online now
         {{- else if eq $step "import" }}Disk ({{ $name }}) has a new name
         {{- else if eq $step "reconnect" }}Reconnect {{ $name }} now
+        {{- else if eq $step "leave" }}Do not connect {{ $name }} yet
         {{- else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)) }}Resilvering
         {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
         {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
-        {{- else }}See sudo zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
+        {{- else }}See sudo zpool status {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
 
   # ZfsPoolDegraded, from rules/source/essential/zfs.yaml
   - alert: ZfsPoolDegraded
@@ -183,7 +190,7 @@ groups:
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
         {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
         {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
-        {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
+        {{ $pool := $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
         {{ range $first -}}
         {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
         {{ if $next }}{{ (first $next).Labels.action }}
@@ -197,8 +204,9 @@ groups:
       description: |-
         {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ if query (printf `zfs_disk_repair_order{%s,step="newer"}` $p) }}{{ $labels.pool }} was imported from disks that had left it earlier. It lacks all that was written after they left.{{ else -}}
         {{ $labels.pool }} {{ if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p) }}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.
-        {{- else }}is DEGRADED, but still serves all its data.{{ end }}
+        {{- else }}is DEGRADED, but still serves all its data.{{ end }}{{ end }}
         {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }}{{ $new := or $at (match "wait|check" .Labels.step) }} {{ if $new }}{{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }}{{ else }}The {{ if gt (len $repairs) 1 }}most urgent {{ end }}disk{{ end }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }}
         {{- if $new }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value) }}B, {{ end -}}
@@ -230,6 +238,7 @@ groups:
         {{ $spare := query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p) -}}
         {{ $alone := false }}{{ if eq (len $repairs) 1 }}{{ $alone = and (ne $step "check") (ne (first $repairs).Labels.state "online") }}{{ end -}}
         {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
+        {{- if eq $step "newer" }} went back to an older state. Do not connect the newer disk ({{ $name }}){{ else }}
         {{- if gt (len $lost) 1 }} lost {{ len $lost }} disks{{ $alone = false }}
         {{- else if $lost }} lost a disk
         {{- else if $log }} lost a log device
@@ -242,11 +251,12 @@ groups:
         {{- else if eq $step "check" }}Replace no disk yet, check controller and cables
         {{- else if eq $step "online" }}Bring {{ if $alone }}it{{ else }}{{ $name }}{{ end }} online
         {{- else if eq $step "import" }}{{ if $alone }}It{{ else }}One{{ end }} has a new name
+        {{- else if eq $step "leave" }}Do not connect {{ if $alone }}it{{ else }}{{ $name }}{{ end }} yet
         {{- else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)) }}{{ if $spare }}Spare is resilvering{{ else }}Resilvering{{ end }}
         {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
         {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
         {{- else if $spare }}A spare has taken over
-        {{- else }}See sudo zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
+        {{- else }}See sudo zpool status {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
 
   # ZfsDataErrors, from rules/source/essential/zfs.yaml
   - alert: ZfsDataErrors
@@ -257,7 +267,7 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{ end -}}
-        List the files: `sudo zpool status -v {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
+        List the files: `sudo zpool status -v {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
       description: ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data is fine.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files alert cleared'
       runbook_url: /runbooks/ZfsDataErrors
@@ -274,7 +284,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}` and `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      action: 'Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}` and `sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
       description: Disks seldom fail together. A new disk would get the same errors, and its resilver can damage data.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, errors on most disks alert cleared'
       runbook_url: /runbooks/ZfsErrorsOnMostDisks
@@ -302,9 +312,9 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
-        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.{{ else -}}
-        Find the cause: `sudo smartctl -iHA {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`. If it was a cable: `sudo zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
-        {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`sudo zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
+        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}` and `sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`.{{ else -}}
+        Find the cause: `sudo smartctl -iHA {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. If it was a cable: `sudo zpool clear {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}` and `sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`sudo zpool replace {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} OLD NEW`{{ end }}.
         {{- end }}
       description: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
@@ -337,7 +347,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` ends this alert, also if you pulled the disk yourself.
+      action: Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}` ends this alert, also if you pulled the disk yourself.
       description: A bad cable, weak power or a dying disk will drop it again.
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), dropped disk alert cleared'
       runbook_url: /runbooks/ZfsDiskDropped
@@ -360,8 +370,8 @@ groups:
       action: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
-        Find the cause: `sudo smartctl -iHA {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}` and `sudo dmesg -T | tail -50`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}, replace it before it fails: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
-        {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`sudo zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
+        Find the cause: `sudo smartctl -iHA {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}` and `sudo dmesg -T | tail -50`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}, replace it before it fails: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`sudo zpool replace {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} OLD NEW`{{ end }}.
       description: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
@@ -403,7 +413,7 @@ groups:
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
         {{ range $info }}Check the cable of the disk ({{ .Labels.name }}). If it does not come back: {{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
         {{- else }}`sudo {{ reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace }}`, where NEW is the new disk{{ end }}.
-        {{- else }}See what is wrong with it: `sudo zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. The runbook says how to replace it.{{ end }}
+        {{- else }}See what is wrong with it: `sudo zpool status {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. The runbook says how to replace it.{{ end }}
       description: |-
         {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
@@ -441,7 +451,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo zpool iostat -v {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} 5`.'
+      action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo zpool iostat -v {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }} 5`.'
       description: Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver alert cleared'
       runbook_url: /runbooks/ZfsResilverStalled
@@ -473,13 +483,13 @@ groups:
     annotations:
       action: |-
         {{ if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
-        Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`, and wait 20 seconds before you export it.
+        Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`, and wait 20 seconds before you export it.
         {{- else -}}
-        Start one: `sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
+        Start one: `sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
       description: A scrub reads all data and repairs silent corruption while there is still a good copy.
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub alert cleared'
       runbook_url: /runbooks/ZfsScrubOverdue
-      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed for {{ $value }} days. Run sudo zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}'
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed for {{ $value }} days. Run sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
 
   # ZfsPoolCapacity, from rules/source/essential/zfs.yaml
   - alert: ZfsPoolCapacity
@@ -496,8 +506,8 @@ groups:
       action: |-
         {{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set := $labels.pool }}{{ range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
-        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
-        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
+        {{ $set = $set | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`
         {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`. The runbook says which must stay, and how to destroy the others{{ end }}.
       description: |-
         ZFS slows down above 90 %, and writes fail when the pool is full.
@@ -530,8 +540,8 @@ groups:
       action: |-
         {{ $holder := "" }}{{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ $holder = (first .).Labels.holder }}{{ end -}}
         {{ $set := $labels.pool }}{{ range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ if eq .Labels.holder "snapshots" }}{{ $set = .Labels.dataset }}{{ end }}{{ end -}}
-        {{ $set = reReplaceAll "^(.* .*)$" "'$1'" $set -}}
-        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`
+        {{ $set = $set | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        {{ if eq $holder "reservations" }}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`
         {{- else }}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{ $set }}`. The runbook says which must stay, and how to destroy the others{{ end }}.
       description: |-
         The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".

@@ -26,7 +26,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{ $labels.device }}`.'
+      action: 'Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long {{ print "/dev/" $labels.device | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
       description: The disk cannot read these sectors. What was in them is lost, unless a pool or a backup has it.
       over: '{{ stripPort $labels.instance }}: disk {{ $labels.device }}, new bad sectors alert cleared'
       runbook_url: /runbooks/DiskBadSectors
