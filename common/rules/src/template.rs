@@ -1,4 +1,4 @@
-//! Fills in `${name}`: the numbers of an alert and the terms of its group.
+//! Fills in `${name}`: the numbers of an alert, the terms of its group, and `${quote}`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,6 +9,15 @@ use crate::layout::indented;
 /// Terms may use other terms, but not themselves.
 const MAX_DEPTH: usize = 8;
 
+/// `${quote}`, the end of a Go pipeline that does what `gjallarhorn_text::shell::argument` does. It
+/// has no backtick, which would look like the end of its command, and is short because each use
+/// counts towards the size of the chart's rules.
+const QUOTE: &str = concat!(
+    r#"reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME""#,
+    r#"|reReplaceAll "'" "'\\''""#,
+    r#"|reReplaceAll ".*[^\\w@:./-].*" "'$0'""#,
+);
+
 /// The values of the names, and which of them were used.
 pub(crate) struct Names {
     values: BTreeMap<String, String>,
@@ -17,8 +26,9 @@ pub(crate) struct Names {
 
 impl Names {
     pub(crate) fn new(values: impl IntoIterator<Item = (String, String)>) -> Self {
+        let quote = ("quote".to_owned(), QUOTE.to_owned());
         Self {
-            values: values.into_iter().collect(),
+            values: values.into_iter().chain([quote]).collect(),
             used: BTreeSet::new(),
         }
     }

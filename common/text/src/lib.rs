@@ -1,8 +1,9 @@
-//! Host names, digits, durations, wildcards and words, as all crates read and write them. No input
-//! or output, and no dependencies.
+//! Host names, digits, durations, wildcards, words and the arguments of commands, as all crates
+//! read and write them. No input or output, and no dependencies.
 
 pub mod duration;
 pub mod host;
+pub mod shell;
 pub mod wildcard;
 pub mod words;
 
