@@ -1,11 +1,13 @@
 //! Texts from the annotations of an alert's rule. By our convention `summary` is the whole line and
 //! begins with a place: `odin: pool tank DEGRADED, can lose 0 more disks`.
 
+use gjallarhorn_text::host::bare;
+
 use super::third_party::ThirdParty;
 use super::tidy::{annotation, tidy};
 use crate::labels::affected_object::host;
 use crate::state::TrackedAlert;
-use crate::text::cut;
+use crate::text::{clean, cut};
 
 /// The longest place, in bytes. A longer text before a colon is part of a sentence.
 const MAX_PLACE: usize = 40;
@@ -41,7 +43,7 @@ pub(crate) fn resolved_text(alert: &TrackedAlert) -> Option<String> {
 
 /// The rule's description: what the alert means.
 pub(crate) fn description(alert: &TrackedAlert) -> Option<String> {
-    let text = annotation(alert, "description")?;
+    let text = with_commands(alert, "description")?;
     let labels = &alert.labels;
     let text = if summary_has_place(alert) {
         text
@@ -53,7 +55,20 @@ pub(crate) fn description(alert: &TrackedAlert) -> Option<String> {
 
 /// The first thing to do.
 pub(crate) fn action(alert: &TrackedAlert) -> Option<String> {
-    annotation(alert, "action")
+    with_commands(alert, "action")
+}
+
+/// An annotation that has its commands in backticks. A backtick in a name of the alert would end a
+/// command or begin another, so it becomes a character that only looks like one.
+fn with_commands(alert: &TrackedAlert, name: &str) -> Option<String> {
+    let mut text = annotation(alert, name)?;
+    for (_, value) in alert.labels.iter() {
+        if value.contains('`') {
+            let shown = clean(bare(value));
+            text = text.replace(&shown, &shown.replace('`', "ˋ"));
+        }
+    }
+    Some(text)
 }
 
 /// Splits `odin: pool tank …` into the place and the rest. The place is empty if the text begins

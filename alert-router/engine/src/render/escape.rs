@@ -142,18 +142,19 @@ fn middle(text: &str) -> String {
     escaped
 }
 
-/// The text of a code span. Discord formats nothing in it, but could mention somebody.
+/// The text of a code span. Discord formats nothing in it, but could mention somebody. Two single
+/// quotes prevent that, and a shell drops them, also within single quotes.
 fn code(text: &str) -> String {
-    let broken = text.replace("<@", "‹@").replace("<#", "‹#");
-    let chars: Vec<char> = broken.chars().collect();
-    let whole = |(at, char): (usize, &char)| {
-        if *char == '@' && mentions_all(&chars[at + 1..]) {
-            '＠'
-        } else {
-            *char
+    let chars: Vec<char> = text.chars().collect();
+    let mut safe = String::with_capacity(text.len());
+    for (at, char) in chars.iter().enumerate() {
+        let rest = &chars[at + 1..];
+        safe.push(*char);
+        if *char == '@' && mentions_all(rest) || *char == '<' && matches!(rest, ['@' | '#', ..]) {
+            safe.push_str("''");
         }
-    };
-    chars.iter().enumerate().map(whole).collect()
+    }
+    safe
 }
 
 #[cfg(test)]
@@ -208,7 +209,7 @@ mod tests {
     fn commands_can_be_copied() {
         assert_eq!(
             discord_with_code("Run `zpool replace tank <old> *` *now*, not `@everyone <@1>`"),
-            r"Run `zpool replace tank <old> *` \*now\*, not `＠everyone ‹@1>`"
+            r"Run `zpool replace tank <old> *` \*now\*, not `@''everyone <''@1>`"
         );
         assert_eq!(discord_with_code("open `quote"), "open \\`quote");
         assert_eq!(discord_with_code("``x``"), "\\`\\`x\\`\\`");

@@ -208,7 +208,7 @@ fn words_after_a_command_do_not_become_a_heading_or_a_quote() {
     let embed = world.discord(&message).embed.unwrap();
     assert_eq!(
         embed.description,
-        "**Do:** Run\n`a ＠everyone`\n\\# big.\n\\> quote"
+        "**Do:** Run\n`a @''everyone`\n\\# big.\n\\> quote"
     );
 }
 
