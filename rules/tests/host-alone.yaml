@@ -75,7 +75,7 @@ tests:
               evidence: "fault 900 900 HostUnitFailed/warning/e/odin/fast.service\ninterval 60"
               summary: "odin: fast.service keeps restarting. See systemctl status fast.service"
               over: "odin: fast.service, failed unit alert cleared"
-              action: "Read why: `sudo journalctl -u 'fast.service' -n 50`. Then start it: `sudo systemctl start 'fast.service'`."
+              action: "Read why: `sudo journalctl -u fast.service -n 50`. Then start it: `sudo systemctl start fast.service`."
               description: It ends soon after each start, and systemd starts it again.
               condition: 'host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3'
               runbook_url: /runbooks/HostUnitFailed

@@ -24,7 +24,7 @@ tests:
               <<: &host_disk_full
                 over: "pi-2: full disk alert cleared"
                 action: >-
-                  Find what is large: `sudo du -xh -t 10M "/" | sort -h | tail -20`. The runbook says what is safe to delete.
+                  Find what is large: `sudo du -xh -t 10M / | sort -h | tail -20`. The runbook says what is safe to delete.
                 description: >-
                   Databases and logs cannot write to a full disk. MicroK8s stops pods
                   when less than 1 GiB is free.

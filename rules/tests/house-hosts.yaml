@@ -25,7 +25,7 @@ tests:
               evidence: "fault 3900 3900 HostDiskFilling/warning/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: the system disk is 91 % full, 2.7 GiB left. See what is large with du"
               over: "pi-2: the system disk, disk space alert cleared"
-              action: "Find what is large: `sudo du -xh -t 10M \"/\" | sort -h | tail -20`."
+              action: "Find what is large: `sudo du -xh -t 10M / | sort -h | tail -20`."
               subjects: "/"
               <<: &host_disk_filling
                 description: Programs fail when they write to a full disk.
@@ -39,7 +39,7 @@ tests:
               summary: "pi-3: /boot is full, nothing can be saved there. See what is large with du"
               over: "pi-3: /boot, disk space alert cleared"
               action: >-
-                Find what is large: `sudo du -xh -t 10M "/boot" | sort -h | tail -20`. Delete no kernel by hand: the runbook has the steps.
+                Find what is large: `sudo du -xh -t 10M /boot | sort -h | tail -20`. Delete no kernel by hand: the runbook has the steps.
               subjects: "/boot"
               <<: *host_disk_filling
 
@@ -66,7 +66,7 @@ tests:
               subjects: "/srv"
               <<: &host_inodes_low
                 over: "pi-2: /srv, too many files alert cleared"
-                action: "Find folders with many small files: `sudo du -x --inodes -t 1000 \"/srv\" | sort -n | tail -20`."
+                action: "Find folders with many small files: `sudo du -x --inodes -t 1000 /srv | sort -n | tail -20`."
                 description: >-
                   Nothing can create a file when the inodes are used up, although `df -h` still shows
                   free space.
@@ -274,7 +274,7 @@ tests:
               <<: &host_unit_failed
                 over: "odin: nfs-server.service, failed unit alert cleared"
                 action: >-
-                  Read why: `sudo journalctl -u 'nfs-server.service' -n 50`. Then start it: `sudo systemctl start 'nfs-server.service'`.
+                  Read why: `sudo journalctl -u nfs-server.service -n 50`. Then start it: `sudo systemctl start nfs-server.service`.
                 description: "It does not run until you or its timer start it again."
                 condition: 'host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3'
                 runbook_url: "/runbooks/HostUnitFailed"

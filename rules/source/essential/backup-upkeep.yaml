@@ -170,7 +170,7 @@ groups:
           over: >-
             {{ $labels.target }}: overdue verification alert cleared
           action: >-
-            Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then
+            Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target | ${quote} }} --event verify -- COMMAND`. Then
             see why its timer did not.
           description: >-
             Damaged backups look good until somebody reads them.

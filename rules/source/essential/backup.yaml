@@ -86,7 +86,7 @@ groups:
       damaged_claims: >-
         query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part"
       name_failed_parts: >-
-        {{ with ${failed_parts} }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
+        {{ with ${failed_parts} }} Failed volumes:{{ range . }} {{ .Labels.part | ${quote} }}{{ end }}{{ end }}
       # `$files`: the newest backup has some, or is one. The files of a dump are not counted.
       files: >-
         {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0
@@ -415,7 +415,7 @@ groups:
             {{ $labels.target }}: damaged repository alert cleared
           action: >-
             See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
-            {{- with ${damaged_claims} }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
+            {{- with ${damaged_claims} }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part | ${quote} }}{{ end }}
             {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
           description: >-
             Where some files are damaged, others may be. New backups can depend on them too.

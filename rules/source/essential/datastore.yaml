@@ -108,7 +108,8 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ stripPort $labels.instance }} to {{ $labels.node }}, connection alert cleared
           action: >-
-            On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} {{ if ${etcd} }}2379{{ else }}19001{{ end }}` and `ip route get {{ $labels.node }}`.
+            {{ $node := $labels.node | ${quote} -}}
+            On {{ stripPort $labels.instance }}: `nc -vz {{ $node }} {{ if ${etcd} }}2379{{ else }}19001{{ end }}` and `ip route get {{ $node }}`.
           description: >-
             The connection between two members is blocked. The cluster may stop when the leader changes.
           runbook_url: /runbooks/PartialPartition

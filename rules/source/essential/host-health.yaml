@@ -394,11 +394,12 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}.
-            See systemctl status {{ $labels.name }}
+            See systemctl status {{ $labels.name | ${quote} }}
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared
           action: >-
-            Read why: `sudo journalctl -u '{{ $labels.name }}' -n 50`. Then start it: `sudo systemctl start '{{ $labels.name }}'`.
+            {{ $unit := $labels.name | ${quote} -}}
+            Read why: `sudo journalctl -u {{ $unit }} -n 50`. Then start it: `sudo systemctl start {{ $unit }}`.
           description: >-
             {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
             {{- else }}It does not run until you or its timer start it again.{{ end }}

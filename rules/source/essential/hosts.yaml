@@ -46,7 +46,7 @@ groups:
         {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes
         or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
         {{ printf "%.0f" (first .).Value }} %{{ else }}almost{{ end }} full
-      quoted_folder: '{{ or ${mount_point} "/" | printf "%q" }}'
+      quoted_folder: '{{ or ${mount_point} "/" | ${quote} }}'
       # A disk is known by its serial number.
       serials: label_replace(smartctl_device{serial_number!=""}, "alert_subject", "$1", "serial_number", "(.*)")
       # A disk that sleeps is counted, and not listed.

@@ -99,7 +99,6 @@ groups:
             ${find_mount}
             {{ stripPort $labels.instance }}: {{ or ${mount_point} (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
           action: >-
-            ${find_mount}
             Copy what you need from it ({{ $labels.device }}) first. Then look at
             `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           description: >-

@@ -164,7 +164,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, Node not ready alert cleared
           action: >-
-            See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}:
+            See why: `microk8s kubectl describe node {{ toLower $labels.node | ${quote} }}`. On {{ $labels.node }}:
             `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.
           description: >-
             Kubernetes starts its pods on other nodes, except those with a volume on this one.
@@ -192,11 +192,11 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.instance }}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{ $labels.instance }}
+            {{ $labels.instance }}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{ $labels.instance | ${quote} }}
           over: >-
             {{ $labels.instance }}: drained node alert cleared
           action: >-
-            When your work on the node is done: `kubectl uncordon {{ $labels.instance }}`.
+            When your work on the node is done: `kubectl uncordon {{ $labels.instance | ${quote} }}`.
           description: >-
             These pods cannot start on another node.
           runbook_url: /runbooks/KubeNodeDrained

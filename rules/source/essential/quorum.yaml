@@ -198,7 +198,7 @@ groups:
             {{ $labels.cluster }}: lost quorum alert cleared
           action: >-
             {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
-            A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
+            A start does not repair {{ (first .).Labels.node | ${quote} }}: run `gjallarhorn-exporter explain quorum` there.
             {{- else }}Start the nodes that are down, one by one.{{ end }} Do not
             {{ if ${etcd} }}remove members, reset the cluster or delete etcd's data.{{ else }}let a node leave, and do not remove or reset one.{{ end }}
           description: >-
@@ -269,7 +269,7 @@ groups:
             {{ $labels.cluster }}: lost HA alert cleared
           action: >-
             {{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
-            A start does not repair {{ (first .).Labels.node }}:
+            A start does not repair {{ (first .).Labels.node | ${quote} }}:
             {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}.
             {{- else }}Bring back the node that is named{{ if ${etcd} }}: start its etcd, or read its log{{ else }}. Run there: `microk8s start`{{ end }}.{{ end }} Before you restart any other node, run
             `gjallarhorn-exporter safe-to-stop NODE`.
@@ -431,7 +431,7 @@ groups:
           action: >-
             On {{ $labels.node }}: {{ if ${etcd} }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook.
             If the node is gone for good, remove it as the runbook says.
-            {{- if not (${etcd}) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address }}.{{ end }}{{ end }}
+            {{- if not (${etcd}) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address | ${quote} }}.{{ end }}{{ end }}
           description: >-
             A member without a vote is not responding. It cannot take the place of a voter that fails.
           address: >-
@@ -578,7 +578,7 @@ groups:
             {{ $labels.cluster }}: frozen datastore alert cleared
           action: >-
             {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-            On {{ (first .).Labels.node }}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no
+            On {{ (first .).Labels.node | ${quote} }}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no
             longer stores the last write, most often since its disk was full for a moment.
             {{- else }}{{ $writable := ${all_writable} }}{{ if and $writable (${kubernetes_runs}) -}}
             On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.

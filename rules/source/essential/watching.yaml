@@ -154,7 +154,7 @@ groups:
             {{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down alert cleared{{ else -}}
             prometheus: missing exporter job alert cleared{{ end }}
           action: >-
-            {{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there:
+            {{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance | ${quote} }}`. If it is, run there:
             `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must
             contain `gjallarhorn-exporter`.{{ end }}
           description: >-
@@ -242,7 +242,7 @@ groups:
             {{ stripPort $labels.instance }}: missing ZFS alert cleared
           action: >-
             {{ if $value }}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.
-            {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run
+            {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance | ${quote} }} hostname`. If it is the right one, run
             `sudo modprobe zfs` there.{{ end }}
           description: >-
             This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.

@@ -34,7 +34,7 @@ groups:
             {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }}: certificate alert cleared
           action: >-
             Read the reason: `kubectl get challenges -A`, then `kubectl -n {{ or $labels.exported_namespace $labels.namespace }} describe
-            certificate {{ $labels.name }}`.
+            certificate {{ $labels.name | ${quote} }}`.
           description: >-
             cert-manager tries again and again, and fails. Most often the DNS entry or the token of the DNS provider has changed.
           runbook_url: /runbooks/CertificateNotRenewed

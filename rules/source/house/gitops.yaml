@@ -56,11 +56,11 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.name }}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{ $labels.name }}
+            {{ $labels.name }}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{ $labels.name | ${quote} }}
           over: >-
             {{ $labels.name }}: Argo CD alert cleared
           action: >-
-            Read the reason: `argocd app get {{ $labels.name }}`, or open the app in Argo CD.
+            Read the reason: `argocd app get {{ $labels.name | ${quote} }}`, or open the app in Argo CD.
           description: >-
             The cluster keeps running as it was.
           runbook_url: /runbooks/ArgoAppStuck

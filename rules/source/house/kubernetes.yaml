@@ -69,7 +69,8 @@ groups:
           over: >-
             {{ $labels.instance }}: lost node alert cleared
           action: >-
-            Check whether the host is up: `ping {{ $labels.instance }}`. If it is, see why: `kubectl describe node {{ $labels.instance }}`.
+            {{ $node := $labels.instance | ${quote} -}}
+            Check whether the host is up: `ping {{ $node }}`. If it is, see why: `kubectl describe node {{ $node }}`.
           description: >-
             Kubernetes starts the pods on other nodes, except those with a volume on this one.
           runbook_url: /runbooks/KubeNodeDown

@@ -61,7 +61,7 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
         home.discord
             .messages()
             .iter()
-            .any(|one| one.everything().contains("du -xh -t 10M \"/var/data\"")),
+            .any(|one| one.everything().contains("du -xh -t 10M /var/data")),
         "the wrong disk"
     );
     home.until(&query("ALERTS{alertname=\"HostDiskReadOnly\"}"), |all| {
