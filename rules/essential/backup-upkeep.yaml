@@ -413,7 +413,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
+      action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }} --event verify -- COMMAND`. Then see why its timer did not.'
       condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
       description: Damaged backups look good until somebody reads them.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

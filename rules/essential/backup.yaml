@@ -646,7 +646,7 @@ groups:
         {{ $kind := "" }}{{ range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target) }}{{ $kind = .Labels.kind }}{{ end -}}
         If the data is lost now, everything since the last good backup is lost with it.
         {{- if $too_small }} Newer backups were made, but hold almost nothing and do not count.
-        {{- else if and (eq $kind "restic") $labels.item }} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{ end }}{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
+        {{- else if and (eq $kind "restic") $labels.item }} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{ end }}{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}overdue backup alert cleared'
       runbook_url: /runbooks/BackupOverdue
@@ -722,7 +722,7 @@ groups:
       condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
-        {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }} Older ones are not affected.{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
+        {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }} Older ones are not affected.{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
@@ -804,7 +804,7 @@ groups:
     annotations:
       action: |-
         See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
-        {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part }}{{ end }}
+        {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}
         {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
       condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
       description: Where some files are damaged, others may be. New backups can depend on them too.

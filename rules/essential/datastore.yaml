@@ -691,7 +691,9 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}2379{{ else }}19001{{ end }}` and `ip route get {{ $labels.node }}`.'
+      action: |-
+        {{ $node := $labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        On {{ stripPort $labels.instance }}: `nc -vz {{ $node }} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}2379{{ else }}19001{{ end }}` and `ip route get {{ $node }}`.
       condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up) == 1
       description: The connection between two members is blocked. The cluster may stop when the leader changes.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -656,7 +656,9 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl start ''{{ $labels.name }}''`.'
+      action: |-
+        {{ $unit := $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        Read why: `sudo journalctl -u {{ $unit }} -n 50`. Then start it: `sudo systemctl start {{ $unit }}`.
       condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3
       description: |-
         {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
@@ -664,7 +666,7 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
-      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name }}'
+      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
 
   # HostLinkSlow, from rules/source/essential/host-health.yaml
   - alert: HostLinkSlow

@@ -416,7 +416,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -h | tail -20`.
         {{- if match "^(/|/var|/var/log)?$" $labels.alert_subject }} The runbook says what is safe to delete.{{ end }}
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
@@ -442,7 +442,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -h | tail -20`.
         {{- if match "^/boot" $labels.alert_subject }} Delete no kernel by hand: the runbook has the steps.{{ end }}
       condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 5)
       description: Programs fail when they write to a full disk.
@@ -471,7 +471,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.alert_subject "/" | printf "%q" }} | sort -n | tail -20`.
+        Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -n | tail -20`.
       condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -762,9 +762,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: |-
-        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Copy what you need from it ({{ $labels.device }}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+      action: Copy what you need from it ({{ $labels.device }}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
       condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -611,7 +611,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
+      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. On {{ $labels.node }}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
       condition: quorum_kubernetes_node_ready == 0
       description: Kubernetes starts its pods on other nodes, except those with a volume on this one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -627,13 +627,13 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'When your work on the node is done: `kubectl uncordon {{ $labels.instance }}`.'
+      action: 'When your work on the node is done: `kubectl uncordon {{ $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
       condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
       description: These pods cannot start on another node.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.instance }}: drained node alert cleared'
       runbook_url: /runbooks/KubeNodeDrained
-      summary: '{{ $labels.instance }}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{ $labels.instance }}'
+      summary: '{{ $labels.instance }}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{ $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
 
   # UpgradeUnfinished, from rules/source/essential/microk8s.yaml
   - alert: UpgradeUnfinished

@@ -848,7 +848,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
+      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
       condition: up{job=~".*gjallarhorn-exporter.*"} == 0
       description: |-
         {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
@@ -884,7 +884,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
+      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
       condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
       description: |-
         {{ $hosts := query (printf `group by (host) (label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
@@ -922,7 +922,7 @@ groups:
     annotations:
       action: |-
         {{ if $value }}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.
-        {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{ end }}
+        {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{ end }}
       condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
       description: This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -207,7 +207,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{ or $labels.exported_namespace $labels.namespace }} describe certificate {{ $labels.name }}`.'
+      action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{ or $labels.exported_namespace $labels.namespace }} describe certificate {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
       condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > 86400
       description: cert-manager tries again and again, and fails. Most often the DNS entry or the token of the DNS provider has changed.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertificateNotRenewed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -264,13 +264,13 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read the reason: `argocd app get {{ $labels.name }}`, or open the app in Argo CD.'
+      action: 'Read the reason: `argocd app get {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`, or open the app in Argo CD.'
       condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"}) == 1
       description: The cluster keeps running as it was.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.name }}: Argo CD alert cleared'
       runbook_url: /runbooks/ArgoAppStuck
-      summary: '{{ $labels.name }}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{ $labels.name }}'
+      summary: '{{ $labels.name }}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
 
   # SealedSecretFailed, from rules/source/house/gitops.yaml
   - alert: SealedSecretFailed

@@ -426,7 +426,9 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Check whether the host is up: `ping {{ $labels.instance }}`. If it is, see why: `kubectl describe node {{ $labels.instance }}`.'
+      action: |-
+        {{ $node := $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        Check whether the host is up: `ping {{ $node }}`. If it is, see why: `kubectl describe node {{ $node }}`.
       condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))
       description: Kubernetes starts the pods on other nodes, except those with a volume on this one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

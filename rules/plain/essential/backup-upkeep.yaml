@@ -83,7 +83,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
+      action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }} --event verify -- COMMAND`. Then see why its timer did not.'
       description: Damaged backups look good until somebody reads them.
       over: '{{ $labels.target }}: overdue verification alert cleared'
       runbook_url: /runbooks/BackupVerifyOverdue

@@ -48,7 +48,9 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}2379{{ else }}19001{{ end }}` and `ip route get {{ $labels.node }}`.'
+      action: |-
+        {{ $node := $labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        On {{ stripPort $labels.instance }}: `nc -vz {{ $node }} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}2379{{ else }}19001{{ end }}` and `ip route get {{ $node }}`.
       description: The connection between two members is blocked. The cluster may stop when the leader changes.
       over: '{{ $labels.cluster }}: {{ stripPort $labels.instance }} to {{ $labels.node }}, connection alert cleared'
       runbook_url: /runbooks/PartialPartition

@@ -196,13 +196,15 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Read why: `sudo journalctl -u ''{{ $labels.name }}'' -n 50`. Then start it: `sudo systemctl start ''{{ $labels.name }}''`.'
+      action: |-
+        {{ $unit := $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        Read why: `sudo journalctl -u {{ $unit }} -n 50`. Then start it: `sudo systemctl start {{ $unit }}`.
       description: |-
         {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
         {{- else }}It does not run until you or its timer start it again.{{ end }}
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
-      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name }}'
+      summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
 
   # HostLinkSlow, from rules/source/essential/host-health.yaml
   - alert: HostLinkSlow

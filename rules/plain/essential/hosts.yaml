@@ -22,7 +22,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
-        Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -h | tail -20`.
         {{- if match "^(/|/var|/var/log)?$" $labels.mountpoint }} The runbook says what is safe to delete.{{ end }}
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
       over: '{{ stripPort $labels.instance }}: full disk alert cleared'
@@ -62,7 +62,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
-        Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | printf "%q" }} | sort -h | tail -20`.
+        Find what is large: `sudo du -xh -t 10M {{ or $labels.mountpoint "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -h | tail -20`.
         {{- if match "^/boot" $labels.mountpoint }} Delete no kernel by hand: the runbook has the steps.{{ end }}
       description: Programs fail when they write to a full disk.
       over: |-
@@ -92,7 +92,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
-        Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.mountpoint "/" | printf "%q" }} | sort -n | tail -20`.
+        Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.mountpoint "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -n | tail -20`.
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
       over: |-
         {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}` $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}

@@ -9,9 +9,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: |-
-        {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
-        Copy what you need from it ({{ $labels.device }}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+      action: Copy what you need from it ({{ $labels.device }}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
       over: |-
         {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}

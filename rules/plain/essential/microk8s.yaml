@@ -65,7 +65,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
+      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. On {{ $labels.node }}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
       description: Kubernetes starts its pods on other nodes, except those with a volume on this one.
       over: '{{ $labels.cluster }}: {{ $labels.node }}, Node not ready alert cleared'
       runbook_url: /runbooks/NodeNotReady
@@ -83,11 +83,11 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'When your work on the node is done: `kubectl uncordon {{ $labels.instance }}`.'
+      action: 'When your work on the node is done: `kubectl uncordon {{ $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
       description: These pods cannot start on another node.
       over: '{{ $labels.instance }}: drained node alert cleared'
       runbook_url: /runbooks/KubeNodeDrained
-      summary: '{{ $labels.instance }}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{ $labels.instance }}'
+      summary: '{{ $labels.instance }}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{ $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
 
   # UpgradeUnfinished, from rules/source/essential/microk8s.yaml
   - alert: UpgradeUnfinished

@@ -77,7 +77,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
-        A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
+        A start does not repair {{ (first .).Labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}: run `gjallarhorn-exporter explain quorum` there.
         {{- else }}Start the nodes that are down, one by one.{{ end }} Do not {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}remove members, reset the cluster or delete etcd's data.{{ else }}let a node leave, and do not remove or reset one.{{ end }}
       description: Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
       over: '{{ $labels.cluster }}: lost quorum alert cleared'
@@ -130,7 +130,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
-        A start does not repair {{ (first .).Labels.node }}: {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}.
+        A start does not repair {{ (first .).Labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}: {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}.
         {{- else }}Bring back the node that is named{{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}: start its etcd, or read its log{{ else }}. Run there: `microk8s start`{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.
       description: 'Just enough voters are left for a quorum.{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} `microk8s status` still says "high-availability: yes".{{ end }}'
       nodes: '{{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}'
@@ -248,7 +248,7 @@ groups:
     annotations:
       action: |-
         On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.
-        {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address }}.{{ end }}{{ end }}
+        {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }} Its address is {{ stripPort (first .).Labels.address | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}.{{ end }}{{ end }}
       address: '{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }}{{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ end }}{{ end }}'
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
       over: '{{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared'
@@ -370,7 +370,7 @@ groups:
     annotations:
       action: |-
         {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-        On {{ (first .).Labels.node }}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.
+        On {{ (first .).Labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.
         {{- else }}{{ $writable := query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) ALERTS{alertname="SeparateCluster"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) }}{{ if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) ALERTS{alertname="SeparateCluster"}` $labels.cluster $labels.cluster)) -}}
         On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
         {{- else if $writable -}}

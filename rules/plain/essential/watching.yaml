@@ -17,7 +17,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
+      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
       description: |-
         {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
         {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
@@ -65,7 +65,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
+      action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{ end }}'
       description: |-
         {{ $hosts := query (printf `group by (host) (label_replace(abs(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""} - scalar(max(ALERTS_FOR_STATE{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q}))) <= 120, "host", "$1", "instance", "(.+?)(:[0-9]+)?"))` (or $labels.instance "-")) | sortByLabel "host" -}}
         {{ if gt (len $hosts) 1 }}{{ range $at, $one := $hosts }}{{ if $at }}, {{ end }}{{ .Labels.host }}{{ end }} went away together, and are not monitored. Look at what they share: the power, or the switch.
@@ -111,7 +111,7 @@ groups:
     annotations:
       action: |-
         {{ if $value }}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.
-        {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{ end }}
+        {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{ end }}
       description: This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
       over: '{{ stripPort $labels.instance }}: missing ZFS alert cleared'
       runbook_url: /runbooks/RoleMissing

@@ -10,7 +10,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{ or $labels.exported_namespace $labels.namespace }} describe certificate {{ $labels.name }}`.'
+      action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{ or $labels.exported_namespace $labels.namespace }} describe certificate {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
       description: cert-manager tries again and again, and fails. Most often the DNS entry or the token of the DNS provider has changed.
       over: '{{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }}: certificate alert cleared'
       runbook_url: /runbooks/CertificateNotRenewed

@@ -27,11 +27,11 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Read the reason: `argocd app get {{ $labels.name }}`, or open the app in Argo CD.'
+      action: 'Read the reason: `argocd app get {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`, or open the app in Argo CD.'
       description: The cluster keeps running as it was.
       over: '{{ $labels.name }}: Argo CD alert cleared'
       runbook_url: /runbooks/ArgoAppStuck
-      summary: '{{ $labels.name }}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{ $labels.name }}'
+      summary: '{{ $labels.name }}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
 
   # SealedSecretFailed, from rules/source/house/gitops.yaml
   - alert: SealedSecretFailed

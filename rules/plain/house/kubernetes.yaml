@@ -17,7 +17,9 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: 'Check whether the host is up: `ping {{ $labels.instance }}`. If it is, see why: `kubectl describe node {{ $labels.instance }}`.'
+      action: |-
+        {{ $node := $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
+        Check whether the host is up: `ping {{ $node }}`. If it is, see why: `kubectl describe node {{ $node }}`.
       description: Kubernetes starts the pods on other nodes, except those with a volume on this one.
       over: '{{ $labels.instance }}: lost node alert cleared'
       runbook_url: /runbooks/KubeNodeDown
