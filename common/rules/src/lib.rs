@@ -104,6 +104,10 @@ pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
     files.push((rules.join("traits.json"), relations.traits()?));
     files.push((rules.join("catalogue.yaml"), catalogue.text()?));
     files.push((rules.join("table.yaml"), table));
+
+    // The chart has names in the commands with which it replaces those of the packages.
+    let quote = template::Names::new([]).fill("${quote}")?;
+    files.push((rules.join("quote.txt"), quote + "\n"));
     Ok(files)
 }
 

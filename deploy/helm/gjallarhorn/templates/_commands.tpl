@@ -82,7 +82,7 @@ Kubernetes must not use kubectl.
 {{- end }}
 {{- end }}
 
-{{/* Replaces the `commands` in the annotations of a `rule`. */}}
+{{/* Replaces the `commands` in the annotations of a `rule`. `quote` is the pipeline that quotes a name. */}}
 {{- define "gjallarhorn.replaceCommands" -}}
 {{- range $key, $text := pick (.rule.annotations | default dict) "summary" "action" "description" }}
 {{- /* The roles run in different pods, so Prometheus has to choose. */}}
@@ -92,7 +92,7 @@ Kubernetes must not use kubectl.
 {{- $text = replace $any (printf `{{ if eq $labels.role "quorum" }}%s quorum{{ else }}%s{{ end }}` $explain $any) $text }}
 {{- end }}
 {{- range $.commands }}
-{{- $new := last . | replace "=HOST" "={{ $labels.instance }}" }}
+{{- $new := last . | replace "=HOST" (printf "={{$labels.instance|%s}}" $.quote) }}
 {{- /* A summary has to fit on a lock screen. */}}
 {{- if and (eq $key "summary") (hasPrefix "kubectl" $new) }}{{ $new = "the runbook's command" }}{{ end }}
 {{- $text = replace (first .) $new $text }}

@@ -37,6 +37,7 @@ spec:
 {{- $scope := dict "root" . "component" "rules" }}
 {{- if $monitoring.rules.enabled }}
 {{- $commands := include "gjallarhorn.commands" . | fromYamlArray }}
+{{- $quote := .Files.Get "files/quote.txt" | trim }}
 {{- $settings := dict }}
 {{- include "gjallarhorn.alerts" (dict "root" . "into" $settings) }}
 {{- $groups := dict }}
@@ -55,7 +56,7 @@ spec:
     {{- if $settings.changed }}{{ include "gjallarhorn.rules" (dict "group" . "changed" $settings.changed) }}{{ end }}
     {{- $rules := list }}
     {{- range .rules }}{{ if not (has (.alert | default (.labels).alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
-    {{- range $rules }}{{ include "gjallarhorn.compact" . }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands) }}{{ end }}
+    {{- range $rules }}{{ include "gjallarhorn.compact" . }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands "quote" $quote) }}{{ end }}
     {{- if $rules }}
     - {{- set . "rules" $rules | toYaml | nindent 6 }}
     {{- end }}
