@@ -70,7 +70,8 @@ pub struct AlertDetails {
     pub subject: GraphSubject,
     /// Its labels without control and direction characters.
     pub shown_labels: Vec<(String, String)>,
-    /// Its annotations `address`, `guid` and `new_device`.
+    /// Its annotations `address`, `guid` and `new_device`. They are not cleaned, because a command
+    /// must get a value unchanged or not at all.
     pub runbook_values: Labels,
     /// What it means.
     pub description: Option<String>,
@@ -209,7 +210,7 @@ fn alert_details(alert: &TrackedAlert, hold: Option<Held>, policy: &Policy) -> A
             .collect(),
         runbook_values: ["address", "guid", "new_device"]
             .into_iter()
-            .filter_map(|name| Some((name.to_owned(), clean(alert.annotations.get(name)?))))
+            .filter_map(|name| Some((name.to_owned(), alert.annotations.get(name)?.to_owned())))
             .collect(),
         description: describe::description(alert),
         action: describe::action(alert),

@@ -2,6 +2,7 @@
 //! that stay.
 
 use askama::Template;
+use gjallarhorn_text::shell;
 
 /// How the line begins with which a page names the words that a person must replace.
 pub(super) const DECLARATION: &str = "<!-- Placeholders:";
@@ -47,10 +48,12 @@ pub(super) fn parts<'a, 'v>(
         let word = piece.trim_end_matches(|letter| !is_word(letter));
         let (end, after) = (start + word.len(), piece[word.len()..].chars().next());
         if placeholders.contains(&word) {
-            // Inside quotes, our own would have no effect.
+            // Inside quotes, our own would have no effect. Where a name cannot be printed, the
+            // page's own placeholder says more than that of `shell`.
             let value = value(&line[..end], word)
                 .filter(|_| quote.is_none())
-                .and_then(quoted);
+                .filter(|value| value.len() <= MAX_VALUE && shell::is_printable(value))
+                .map(shell::argument);
             parts.push(Part::Text(&line[done..start]));
             parts.push(value.map_or(Part::Open(word), |value| Part::Filled(word, value)));
             done = end;
@@ -65,18 +68,6 @@ pub(super) fn parts<'a, 'v>(
     }
     parts.push(Part::Text(&line[done..]));
     parts
-}
-
-/// A value as one word of a shell. `None` if quotes cannot make it safe: a program would take it
-/// for an option, it could look like another text or act on a terminal, or it was cut and ends with
-/// `…`.
-fn quoted(value: &str) -> Option<String> {
-    let is_plain = value.len() <= MAX_VALUE
-        && value
-            .bytes()
-            .all(|byte| byte.is_ascii_graphic() || byte == b' ');
-    let is_safe = is_plain && !value.is_empty() && !value.starts_with('-');
-    is_safe.then(|| shlex::try_quote(value).ok().map(Into::into))?
 }
 
 #[cfg(test)]
@@ -109,6 +100,7 @@ mod tests {
             "",
             "-f",
             "a\nreboot",
+            "`reboot`",
             "a\u{202e}b",
             "cut…",
             &"a".repeat(256),
@@ -127,7 +119,6 @@ mod tests {
             "my pool",
             "a;echo b",
             "$(echo b)",
-            "`echo b`",
             "it's",
             "a\"b\\",
             "*",
@@ -151,7 +142,7 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
         #[test]
-        fn a_value_is_one_word(value in "[ -,.-~][ -~]{0,20}") {
+        fn a_value_is_one_word(value in "[!-,.-_a-~]( ?[!-_a-~]){0,20}") {
             prop_assert_eq!(shlex::split(&filled("a POOL b", &value)), Some(vec!["a".into(), value, "b".into()]));
         }
     }

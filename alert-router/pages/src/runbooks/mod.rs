@@ -298,6 +298,9 @@ fn to_html(
 
 #[cfg(test)]
 mod tests {
+    use gjallarhorn_engine::Labels;
+    use gjallarhorn_rules::shown::Placeholder;
+
     use super::*;
 
     #[test]
@@ -316,20 +319,48 @@ mod tests {
 
     #[test]
     fn every_value_has_its_placeholder_in_its_runbook() {
-        let alerts = &gjallarhorn_daemon::catalogue::catalogue().unwrap().alerts;
-        let rows = alerts
-            .iter()
-            .flat_map(|(name, entry)| entry.placeholders.keys().map(move |text| (name, text)));
-        for (name, text) in rows {
-            let runbook = RUNBOOKS.get_file(format!("{name}.md")).unwrap();
-            let procedures = filled(name, None).unwrap().procedures;
-            let mut parts = procedures.iter().map(|procedure| procedure.markdown);
-            assert!(
-                runbook.contents_utf8().unwrap().contains(text)
-                    || parts.any(|part| part.contains(text)),
-                "{text} in {name}"
-            );
+        let mut findings = Vec::new();
+        for (name, entry) in &gjallarhorn_daemon::catalogue::catalogue().unwrap().alerts {
+            let labels = entry.placeholders.values().map(|value| match value {
+                Placeholder::Label(label) => label.as_str(),
+                _ => "instance",
+            });
+            let ones = labels.chain(["namespace", "address", "guid"]);
+            let mut labels = Labels::from_iter(ones.map(|label| (label.into(), "1".into())));
+
+            for (text, value) in &entry.placeholders {
+                let (kind, data) = match value {
+                    Placeholder::DatasetOfData => ("dataset", "1"),
+                    _ => ("claim", "1/1"),
+                };
+                labels.extend([("type".into(), kind.into()), ("data".into(), data.into())]);
+                let values = Values {
+                    labels: &labels,
+                    annotations: &labels,
+                };
+                let page = filled(name, Some(values)).unwrap().html;
+
+                // The end of a placeholder says whether it was filled in.
+                let page = page.replace("<mark>", "").replace(r#"<var title=""#, "");
+                let ends = |end: &str| {
+                    let befores = page.match_indices(end).map(|(at, _)| &page[..at]);
+                    let written = befores.map(|before| before.rsplit('\n').next().unwrap());
+                    let written = written.map(|line| line.replace(r#"">1</var>"#, ""));
+                    let is_word = |rest: &str| !rest.ends_with(char::is_alphanumeric);
+                    written
+                        .filter(|line| line.strip_suffix(text.as_str()).is_some_and(is_word))
+                        .count()
+                };
+                let (done, open) = (ends(r#"">1</var>"#), ends("</mark>"));
+                if done == 0 || open > 0 {
+                    findings.push(format!("{text} in {name}: {done} filled in, {open} not"));
+                }
+            }
         }
+        assert!(
+            findings.is_empty(),
+            "a placeholder must be in a command, and outside quotes: {findings:#?}"
+        );
     }
 
     #[test]
@@ -383,7 +414,7 @@ mod tests {
             ("namespace", "monitoring"),
             ("instance", "odin:19134"),
         ];
-        let mut labels: gjallarhorn_engine::Labels = labels
+        let mut labels: Labels = labels
             .map(|(name, value)| (name.into(), value.into()))
             .into();
         let html = |name, labels: &_, annotations: &[(&str, &str)]| {
