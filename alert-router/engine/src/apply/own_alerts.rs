@@ -5,6 +5,8 @@
 
 use std::time::Duration;
 
+use gjallarhorn_text::shell;
+
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::ending::Ending;
@@ -144,7 +146,8 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
         about: format!("maintenance/{host}"),
         summary: format!("{host}: maintenance until {until}, its alerts are held back"),
         action: format!(
-            "If nobody works on it, end this with `sudo gjallarhorn-router maintenance {host} 0s`"
+            "If nobody works on it, end this with `sudo gjallarhorn-router maintenance {} 0s`",
+            shell::argument(host)
         ),
         resolved: format!("{host}: maintenance ended"),
         description: None,

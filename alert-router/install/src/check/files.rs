@@ -9,6 +9,7 @@ use gjallarhorn_daemon::watch::own_disk::{self, Condition};
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::http::WebConfig;
 use gjallarhorn_service::state::may_write;
+use gjallarhorn_text::shell;
 use nix::unistd::{AccessFlags, eaccess, geteuid};
 
 use super::finding::{Finding, Tally};
@@ -103,6 +104,7 @@ fn unreadable(user: &ServiceUser, files: &[PathBuf], web_config: Option<&Path>) 
             .filter(|folder| folder.is_dir())
             .last()
             .map_or((path, "g+r"), |folder| (folder.display(), "g+x"));
+        let (group, path) = (shell::argument(group), shell::argument(path));
         let what = format!("the service's user {name} cannot read {}:", file.display());
         Some(Finding::new(
             what,

@@ -1,6 +1,7 @@
 //! What Alertmanager needs to send its alerts to this router.
 
 use gjallarhorn_daemon::config::Config;
+use gjallarhorn_text::shell;
 
 use crate::stack::receiver::{TOKEN_FILE, route_and_receiver, url};
 
@@ -11,7 +12,7 @@ pub(super) fn instructions(config: &Config) -> String {
         .endpoint
         .bearer_token_files
         .first()
-        .map(ToString::to_string)
+        .map(shell::argument)
         .unwrap_or_default();
     let install = "sudo install -D -m 640 -g prometheus";
     let give = if config.is_open() {

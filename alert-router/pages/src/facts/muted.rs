@@ -10,6 +10,7 @@ use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_daemon::text::printable;
 use gjallarhorn_daemon::time::day_and_time;
 use gjallarhorn_engine::{Engine, GroupId, Muted, Reaction, Severity, Timestamp};
+use gjallarhorn_text::shell;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
@@ -90,7 +91,10 @@ impl Entry {
             line: format!("No messages about {name} until {until}"),
             undo: Some(Undo {
                 path: Some(format!("{}/0", maintenance::path_of(name))),
-                how: format!("`sudo gjallarhorn-router maintenance {name} 0s`"),
+                how: format!(
+                    "`sudo gjallarhorn-router maintenance {} 0s`",
+                    shell::argument(name)
+                ),
             }),
             is_maintenance: true,
             ..Entry::default()
@@ -272,7 +276,7 @@ fn of_silence(
 
 /// The way to end a silence that somebody has made in Alertmanager.
 pub(crate) fn how_to_end(silence: &Standing) -> String {
-    let id = printable(&silence.id, 40);
+    let id = shell::argument(printable(&silence.id, 40));
     format!("in Alertmanager, or with `amtool silence expire {id}`")
 }
 

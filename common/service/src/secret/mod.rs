@@ -8,6 +8,7 @@ use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
+use gjallarhorn_text::shell;
 use nix::unistd::geteuid;
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -152,6 +153,7 @@ impl SecretFile {
                 (0o007, "o")
             };
             if metadata.mode() & others != 0 {
+                let path = shell::argument(&path);
                 let advice = format!("other users can read it; run `chmod {classes}= {path}`");
                 return Err(self.failed(FailureKind::Denied, advice));
             }

@@ -11,6 +11,7 @@ use gjallarhorn_service::recording::Recording;
 use gjallarhorn_service::whole_file::{self, Access};
 use gjallarhorn_service::worker::Worker;
 use gjallarhorn_service::{Failure, FailureKind, runtime};
+use gjallarhorn_text::shell;
 
 use super::print;
 use crate::archive::{self, ROLES, SOURCE};
@@ -65,8 +66,9 @@ pub(super) fn run(options: &Options, paths: &Paths, file: &Path) -> anyhow::Resu
     );
     write(&recording, file).with_context(|| format!("write {}", file.display()))?;
     let file = file.display();
+    let argument = shell::argument(&file);
     print(&format!(
-        "{file} has:\n{about}\nTo list it: tar -tzf {file}\nTo replay it: gjallarhorn-exporter --root {file} explain\n"
+        "{file} has:\n{about}\nTo list it: tar -tzf {argument}\nTo replay it: gjallarhorn-exporter --root {argument} explain\n"
     ))?;
     Ok(ExitCode::SUCCESS)
 }

@@ -32,6 +32,7 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
 use gjallarhorn_service::{Failure, FailureKind, bounded};
+use gjallarhorn_text::shell;
 use nix::unistd::{Group, User, geteuid};
 
 /// The group of the strict snap.
@@ -86,6 +87,7 @@ fn group_of(path: &Path, strict: Option<u32>) -> &'static str {
 fn hint(user: Option<&str>, group: &str) -> String {
     let command = match user {
         Some(user) => {
+            let user = shell::argument(user);
             format!("`sudo usermod -aG {group} {user}` and a restart of the exporter grant it")
         }
         // Neither does a container know the names of users.

@@ -60,6 +60,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "gjallarhorn-service",
             "gjallarhorn-metrics",
             "gjallarhorn-client",
+            "gjallarhorn-text",
         ],
     ),
     (

@@ -7,6 +7,7 @@ use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_daemon::api::prometheus_pages::ActiveTargets;
 use gjallarhorn_daemon::names::{is_host, is_ip, is_this_machine, port_of, short};
 use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_text::shell;
 
 use super::daemon::Daemon;
 use super::network;
@@ -67,8 +68,9 @@ impl Host {
         ensure!(
             network::is_same(old, new) || !network::is_listening(old) || is_one_exporter(old, new),
             "{old} and {new} are both called {name}, and {old} still answers. Give one of them another hostname, or write \
-             NAME={}. To watch only {new}, first run: sudo gjallarhorn-router setup --remove {name}",
-            as_typed(new)
+             NAME={}. To watch only {new}, first run: sudo gjallarhorn-router setup --remove {}",
+            as_typed(new),
+            shell::argument(name)
         );
         Ok(())
     }

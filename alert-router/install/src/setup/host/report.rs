@@ -7,6 +7,7 @@ use gjallarhorn_daemon::config::Config;
 use gjallarhorn_daemon::names::{is_ip, short};
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_daemon::time::formatted;
+use gjallarhorn_text::shell;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
@@ -84,7 +85,7 @@ pub(super) fn second_machine(standby: &Other, targets: &Targets) -> String {
             if short(address) == name && !is_ip(address) {
                 format!(" {address}")
             } else {
-                format!(" {name}={address}")
+                format!(" {}={}", shell::argument(name), shell::argument(address))
             }
         });
     format!(

@@ -11,6 +11,7 @@ use std::process::ExitCode;
 use gjallarhorn_role_backup::SourceConfig;
 use gjallarhorn_role_backup::runs::{Event, History, OpenRun, Origin};
 use gjallarhorn_service::{Timestamp, text};
+use gjallarhorn_text::shell;
 use nix::unistd::{User, geteuid};
 
 use crate::assembly;
@@ -106,18 +107,19 @@ fn permission(user: &str, is_private: bool, folder: &Path, job: &Job) -> String 
     let command = job
         .command
         .first()
-        .map(|word| word.to_string_lossy())
+        .map(|word| shell::argument(word.to_string_lossy()))
         .unwrap_or_default();
+    let user = shell::argument(user);
     if is_private {
         format!(
             "\nOnly root can access the state of the exporter. Run the job as root, and its command as {user}:\n  \
-             gjallarhorn-exporter run --target '{}' -- runuser -u {user} -- {command} ...",
-            job.target
+             gjallarhorn-exporter run --target {} -- runuser -u {user} -- {command} ...",
+            shell::argument(&job.target)
         )
     } else {
         format!(
             "\nTo allow it, run:\n  sudo install -d -o {user} {}",
-            folder.display()
+            shell::argument(folder.display())
         )
     }
 }
@@ -186,7 +188,7 @@ mod tests {
             text(false)
         );
         let as_root =
-            "\n  gjallarhorn-exporter run --target 'shop' -- runuser -u postgres -- pg_dump ...";
+            "\n  gjallarhorn-exporter run --target shop -- runuser -u postgres -- pg_dump ...";
         assert!(text(true).ends_with(as_root), "{}", text(true));
     }
 }
