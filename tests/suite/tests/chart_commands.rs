@@ -59,7 +59,7 @@ pub(crate) fn items(list: &Value) -> impl Iterator<Item = &Value> {
 }
 
 /// Starts a router with the environment of its pod.
-fn serve(router: &Router, objects: &[Value]) -> Result<Running> {
+pub(crate) fn serve(router: &Router, objects: &[Value]) -> Result<Running> {
     let mut program = router.program("serve")?;
     for variable in objects
         .iter()

@@ -46,6 +46,7 @@ mod ordinary_life;
 mod pi;
 mod plain_rules;
 mod quorum;
+mod quoting;
 mod reactions;
 mod recording;
 mod releases;
