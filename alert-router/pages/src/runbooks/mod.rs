@@ -333,7 +333,8 @@ mod tests {
                     Placeholder::DatasetOfData => ("dataset", "1"),
                     _ => ("claim", "1/1"),
                 };
-                labels.extend([("type".into(), kind.into()), ("data".into(), data.into())]);
+                labels.insert("type".into(), kind.into());
+                labels.insert("data".into(), data.into());
                 let values = Values {
                     labels: &labels,
                     annotations: &labels,
