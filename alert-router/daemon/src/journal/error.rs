@@ -3,6 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
+use gjallarhorn_text::shell::argument;
 use rusqlite::ErrorCode;
 
 /// A failure to open, read or write the journal.
@@ -26,7 +27,8 @@ pub enum JournalError {
     #[error(
         "{file} was written by the newer version {version}. Install that version again: sudo apt install \
          ./gjallarhorn-router_{version}_*.deb. Or delete the journal, and lose its history and what was not sent yet: \
-         sudo rm {file}*"
+         sudo rm {}*",
+        argument(file)
     )]
     Newer {
         /// The journal.
