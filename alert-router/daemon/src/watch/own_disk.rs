@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_engine::{Fault, Part};
+use gjallarhorn_text::shell::argument;
 use nix::sys::statvfs::{FsFlags, statvfs};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
@@ -97,7 +98,7 @@ fn full(folder: &Path) -> Fault {
         "disk is full, alerts may be missing. Free some space",
         &format!(
             "See which disk it is: `df -h {}`. Then find what has grown: `sudo du -xh -d 2 /var | sort -h | tail`",
-            folder.display()
+            argument(folder.display())
         ),
     )
 }

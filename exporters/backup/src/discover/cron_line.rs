@@ -2,6 +2,8 @@
 //!
 //! The command is shown up to the first word that may be a password.
 
+use gjallarhorn_text::shell::quoted;
+
 use super::guard::Guard;
 use super::parse::backup_program::{is_known, is_launcher, name};
 use super::parse::shell;
@@ -57,7 +59,7 @@ impl CronLine<'_> {
         let needs_shell = outline.is_compound
             || (!is_root && (outline.has_redirection || own.contains(['$', '~', '*', '`'])));
         let command = match needs_shell {
-            true => format!("bash -o pipefail -c '{}'", shown.replace('\'', r"'\''")),
+            true => format!("bash -o pipefail -c {}", quoted(&shown)),
             false => shown.clone(),
         };
         let as_user = if is_root {

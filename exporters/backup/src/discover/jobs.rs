@@ -4,6 +4,7 @@ use gjallarhorn_host::ini::Ini;
 use gjallarhorn_host::root::{Entry, Root, absent_is};
 use gjallarhorn_host::systemd::{self, Systemd};
 use gjallarhorn_service::{Failure, FailureKind, lock};
+use gjallarhorn_text::shell::argument;
 use jiff::tz::TimeZone;
 
 use super::cron_line::CronLine;
@@ -145,7 +146,10 @@ impl Search<'_> {
         // systemd reads a single `$` as one of its own variables.
         words.push_str(&work.guard.words().replace('$', "$$"));
         let advice = before(
-            &format!("the command in `ExecStart=` (`sudo systemctl edit --full {service}`)"),
+            &format!(
+                "the command in `ExecStart=` (`sudo systemctl edit --full {}`)",
+                argument(service)
+            ),
             &words,
         );
         self.add(name, short, times.unwrap_or(Times::Unknown), work, advice);

@@ -7,6 +7,8 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
+use gjallarhorn_text::shell::argument;
+
 use super::Findings;
 use super::copies::Copy;
 use super::jobs::Job;
@@ -75,7 +77,7 @@ pub(super) fn settle(findings: &mut Findings, config: &Config) -> (BTreeSet<Stri
             unreported.text,
             "\n{name} has never reported, and no job was found that does. Write before its command, and run it once:\n  \
              gjallarhorn-exporter run --target {} --",
-            quoted(name)
+            argument(name)
         );
     }
     (watched, unreported)
@@ -138,14 +140,5 @@ fn write_change(name: &str, job: &Job, text: &mut String) {
     );
     for line in proposals::advice(job) {
         let _ = writeln!(text, "  {}", line.replace("{name}", name));
-    }
-}
-
-/// As one word of the shell.
-fn quoted(name: &str) -> String {
-    if clean(name) == name {
-        name.to_owned()
-    } else {
-        format!("'{}'", name.replace('\'', r"'\''"))
     }
 }

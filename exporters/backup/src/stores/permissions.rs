@@ -5,6 +5,8 @@ use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
+use gjallarhorn_text::shell::argument;
+
 /// Debian and Ubuntu have this group, without members.
 pub(crate) const GROUP: &str = "backup";
 
@@ -27,7 +29,7 @@ pub(crate) fn is_settings(path: &Path) -> bool {
 /// For a restic repository. Restic gives the group the same rights on new files as `config` has.
 pub(crate) fn for_repository(folder: &Path) -> String {
     let folder = &without_links(folder);
-    let name = quoted(folder);
+    let name = argument(folder.display());
     let command = format!(
         "sudo chgrp -R {GROUP} {name} && sudo chmod -R g+rX {name} && sudo find {name} -type d -exec chmod g+s {{}} +"
     );
@@ -39,7 +41,7 @@ pub(crate) fn for_listing(folder: &Path) -> String {
     let folder = &without_links(folder);
     let names = SETTINGS.map(|name| format!(" -o -name {name}")).concat();
     let not_itself = match folder.file_name().map(Path::new).is_some_and(is_settings) {
-        true => format!(" ! -samefile {}", quoted(folder)),
+        true => format!(" ! -samefile {}", argument(folder.display())),
         false => String::new(),
     };
     let skipped = format!(r"{not_itself} \( -name '.*'{names} \) -prune -o");
@@ -61,14 +63,14 @@ fn listing(folder: &Path, skipped: &str) -> String {
     };
     let command = format!(
         "sudo find {}{depth}{skipped} -type d ! -perm -o=rx -exec chgrp {GROUP} {{}} + -exec chmod g+rx {{}} +",
-        quoted(folder)
+        argument(folder.display())
     );
     advice(folder, &command) + AFTER_EACH_COPY
 }
 
 pub(crate) fn for_file(file: &Path) -> String {
     let file = &without_links(file);
-    let name = quoted(file);
+    let name = argument(file.display());
     advice(
         file,
         &format!("sudo chgrp {GROUP} {name} && sudo chmod g+r {name}"),
@@ -80,7 +82,7 @@ fn advice(path: &Path, command: &str) -> String {
     let closed = path.ancestors().find(|part| fs::metadata(part).is_ok());
     let way = match closed {
         Some(parent) if parent != path => {
-            let name = quoted(parent);
+            let name = argument(parent.display());
             format!("sudo chgrp {GROUP} {name} && sudo chmod g+x {name} && ")
         }
         _ => String::new(),
@@ -106,16 +108,6 @@ fn through(link: &Path, path: &Path) -> Option<PathBuf> {
     let mut next = link.parent()?.join(fs::read_link(link).ok()?);
     next.extend(path.strip_prefix(link).ok()?);
     Some(next)
-}
-
-/// As one word of the shell.
-fn quoted(path: &Path) -> String {
-    let text = path.display().to_string();
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "/._-".contains(letter);
-    if text.chars().all(is_plain) {
-        return text;
-    }
-    format!("'{}'", text.replace('\'', r"'\''"))
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, FailureKind};
+use gjallarhorn_text::shell::argument;
 use jiff::Timestamp;
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -49,7 +50,7 @@ impl Source for History {
     fn read(&mut self, _now: Timestamp, _: &dyn Fn() -> Wanted) -> Result<Reading, Failure> {
         let entries = History::read(self).map_err(|failure| match failure.kind {
             FailureKind::Denied => {
-                let folder = self.folder().display();
+                let folder = argument(self.folder().display());
                 // The last lines of jobs stay private.
                 failure.again().because(format!(
                     "run `sudo find {folder} ! -name '*{}' ! -type l -exec chmod a+rX {{}} +`",

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_text::shell::argument;
 use gjallarhorn_zfs::parse::model::Pool;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -72,7 +73,7 @@ impl Scrubs {
             }
         }
         found.is_doubtful = known.has_errors;
-        let name = pool.name.as_deref().unwrap_or("POOL");
+        let name = argument(pool.name.as_deref().unwrap_or("POOL"));
         if known.has_errors {
             found.obstacle = Some(format!(
                 "the pool has data errors; see `sudo zpool status -v {name}`, and scrub it after the repair"
