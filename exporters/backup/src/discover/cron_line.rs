@@ -2,6 +2,9 @@
 //!
 //! The command is shown up to the first word that may be a password.
 
+use gjallarhorn_text::shell::quoted;
+
+use super::guard::Guard;
 use super::parse::backup_program::{is_known, is_launcher, name};
 use super::parse::shell;
 use super::parse::wrapper::has;
@@ -37,7 +40,7 @@ pub(super) struct CronLine<'l> {
 impl CronLine<'_> {
     /// What to do, a line each. `{name}` stands for the target; `exporter` is the command that
     /// starts this program.
-    pub(super) fn advice(&self, exporter: &str) -> Vec<String> {
+    pub(super) fn advice(&self, exporter: &str, guard: &Guard) -> Vec<String> {
         // Inside the quotes of a shell, this would hide the job's errors from `run`.
         let silenced = SILENCERS
             .iter()
@@ -56,7 +59,7 @@ impl CronLine<'_> {
         let needs_shell = outline.is_compound
             || (!is_root && (outline.has_redirection || own.contains(['$', '~', '*', '`'])));
         let command = match needs_shell {
-            true => format!("bash -o pipefail -c '{}'", shown.replace('\'', r"'\''")),
+            true => format!("bash -o pipefail -c {}", quoted(&shown)),
             false => shown.clone(),
         };
         let as_user = if is_root {
@@ -77,8 +80,9 @@ impl CronLine<'_> {
             }
         };
         let line = format!(
-            "  {}{user} {exporter} run --target {{name}} -- {as_user}{command}{silencer}",
-            self.schedule
+            "  {}{user} {exporter} run --target {{name}} -- {as_user}{}{command}{silencer}",
+            self.schedule,
+            guard.words()
         );
         let rest = shown
             .ends_with(REST)
