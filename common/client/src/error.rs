@@ -4,7 +4,7 @@ use std::{fmt, io, iter};
 
 use rustls::CertificateError::{Expired, ExpiredContext};
 
-use crate::trust;
+use crate::authorities;
 
 /// What went wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -132,7 +132,8 @@ impl Error {
             return ours.clone();
         }
         if let Some(tls) = find::<rustls::Error>(error) {
-            let mut error = Error::new(ErrorKind::Tls, Delivery::NotSent, trust::explain(tls));
+            let mut error =
+                Error::new(ErrorKind::Tls, Delivery::NotSent, authorities::explain(tls));
             if let rustls::Error::InvalidCertificate(Expired | ExpiredContext { .. }) = tls {
                 error.cause = Cause::Expired;
             }

@@ -22,6 +22,7 @@
 //! # }
 //! ```
 
+mod authorities;
 mod avahi;
 mod blocking;
 mod client;

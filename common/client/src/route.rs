@@ -7,6 +7,7 @@ use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 use reqwest::{ClientBuilder, redirect, retry};
 use tokio::time::{Instant, timeout, timeout_at};
 
+use crate::authorities;
 use crate::connect;
 use crate::error::{Delivery, Error, ErrorKind};
 use crate::lookup::lookup;
@@ -14,7 +15,6 @@ use crate::message::{Peer, Request};
 use crate::proxy::{Proxy, are_local};
 use crate::settings::Settings;
 use crate::tls::Tls;
-use crate::trust;
 
 /// How long an unused connection is kept open.
 pub(crate) const IDLE: Duration = Duration::from_secs(60);
@@ -63,7 +63,7 @@ impl Route {
 
         if request.peer.tls {
             // A disk that hangs must leave the time for the request: Mozilla's roots may do.
-            let _ = timeout(settings.deadline / 2, trust::read_system()).await;
+            let _ = timeout(settings.deadline / 2, authorities::read_system()).await;
         }
         let http = change(builder).build().map_err(Error::of_builder)?;
         Ok(Route { http, proxy })

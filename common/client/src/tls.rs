@@ -12,9 +12,10 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio_rustls::TlsConnector;
 pub use tokio_rustls::client::TlsStream;
 
+use crate::authorities;
 use crate::error::Error;
 use crate::settings::{Identity, Settings};
-use crate::trust::{self, Trusted, Verifier};
+use crate::trust::{Trusted, Verifier};
 
 /// The largest number of TLS sessions that are kept for resumption.
 const SESSIONS: usize = 16;
@@ -76,7 +77,7 @@ impl Tls {
         stream: S,
     ) -> Result<TlsStream<S>, Error> {
         let name = name(host)?;
-        trust::read_system().await;
+        authorities::read_system().await;
         TlsConnector::from(Arc::clone(&self.config))
             .connect(name, stream)
             .await

@@ -14,7 +14,7 @@ use crate::file::File;
 use crate::memory::{CHECK, KEY, LASTED, OPEN, STATE, VALUE, with_state};
 use crate::rule::Rule;
 use crate::settings::{Case, SEVERITIES, Scope, Settings};
-use crate::source::Span;
+use crate::span::Span;
 
 /// The recorded series that shows the settings in force. Its labels are `alertname`, `severity`,
 /// `setting`, and `host`, `pool` or `backup`.

@@ -23,6 +23,7 @@ mod rule;
 pub mod settings;
 pub mod shown;
 mod source;
+mod span;
 mod table;
 mod template;
 
@@ -92,7 +93,10 @@ pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
             let plain = plain::rule_file(&catalogue, &all_on, &source).with_context(place)?;
             files.push((rules.join("plain").join(&path), plain.with_context(place)?));
             table += &table::rows(set, &name, &source).with_context(place)?;
-            relations.add(&source).with_context(place)?;
+            let file: source::File = yaml_serde::from_str(&source).with_context(place)?;
+            for alert in file.groups.into_iter().flat_map(|group| group.rules) {
+                relations.add(alert.name, alert.router);
+            }
         }
     }
 
@@ -172,7 +176,7 @@ fn group(group: &source::Group) -> Result<Group> {
     }
     Ok(Group {
         name: group.part_name(),
-        interval: (!group.is_urgent).then(|| source::Span(INTERVAL).duration()),
+        interval: (!group.is_urgent).then(|| span::Span(INTERVAL).duration()),
         rules,
     })
 }

@@ -45,16 +45,7 @@ pub(crate) const MEMORY: &str = "1d";
 /// The labels that identify an alert in all of these series.
 pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
 
-/// The alerts that the last release had in an optional group, and that are essential now. Every
-/// group pays for a list that is not empty, so empty it after a release.
-const MOVED: &[&str] = &[];
-
-/// [`MOVED`], as the default of a field that tests replace.
-pub(crate) fn moved() -> &'static [&'static str] {
-    MOVED
-}
-
-/// The groups that had them, as a pattern.
+/// The groups that had the alerts which have moved, as a pattern.
 pub(crate) const MOVED_FROM: &str = ".*-optional";
 
 /// The rules that run before and after the checks of a group.

@@ -73,7 +73,7 @@ fn cases(
 }
 
 fn rule(group: &source::Group, alert: &source::Alert, variant: &Variant<'_>) -> Result<Rule> {
-    let wait = source::Span(variant.wait());
+    let wait = crate::span::Span(variant.wait());
     let mut names = names(group, alert)?;
     names.set("for", wait.words());
     for (name, value) in variant.numbers() {

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalogue::Alert;
 pub use crate::source::SEVERITIES;
-use crate::source::Span;
+use crate::span::Span;
 
 /// The most cases of one alert. Each has a copy of its condition.
 pub const MAX_CASES: usize = 100;

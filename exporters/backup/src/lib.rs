@@ -47,7 +47,8 @@ pub use tools::SourceConfig;
 /// What the verb `run` needs to record a job, and `explain` to show its last lines.
 pub mod runs {
     pub use crate::tools::runs::history::{History, OpenRun};
-    pub use crate::tools::runs::output::{OUTPUT_BYTES, last_lines};
+    pub use crate::tools::runs::last_lines::last_lines;
+    pub use crate::tools::runs::output::OUTPUT_BYTES;
     pub use crate::tools::runs::parse::exit_code::{KNOWN as KNOWN_PROGRAMS, Origin};
     pub use crate::tools::runs::parse::run::Event;
 }

@@ -33,6 +33,7 @@ mod polls;
 mod record;
 mod role;
 pub mod smart;
+mod spares;
 
 pub use config::Config;
 pub use exporter::ZfsExporter;

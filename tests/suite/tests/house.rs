@@ -1,10 +1,12 @@
 //! Checks the rules for the sources of this project.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
 use gjallarhorn_rig::place::checkout;
+use gjallarhorn_suite::house::imports::Modules;
 use gjallarhorn_suite::house::{Graph, architecture, commands, links};
 use gjallarhorn_suite::tree;
 
@@ -28,6 +30,65 @@ fn the_daemon_depends_on_neither_pages_nor_installer() -> Result<()> {
         let is_used = from.uses.contains(&to.name) || from.tests_use.contains(&to.name);
         ensure!(!is_used, "{} must not use {}", from.name, to.name);
     }
+    Ok(())
+}
+
+/// The modules of each crate, by its folder.
+fn modules() -> Result<BTreeMap<String, Modules>> {
+    let mut crates = BTreeMap::<String, Modules>::new();
+    for path in tree::files(&checkout(), ".rs")? {
+        let name = path.to_string_lossy();
+        if let Some((folder, file)) = name.split_once("/src/")
+            && !folder.starts_with("tests")
+        {
+            let text = tree::read(&checkout().join(&path))?;
+            crates
+                .entry(folder.to_owned())
+                .or_default()
+                .add(Path::new(file), &text)?;
+        }
+    }
+    Ok(crates)
+}
+
+#[test]
+fn no_modules_import_each_other() -> Result<()> {
+    let crates = modules()?;
+    ensure!(crates.contains_key("alert-router/engine"));
+    for (folder, modules) in crates {
+        assert_eq!(modules.cycles(), [""; 0], "{folder}");
+    }
+    Ok(())
+}
+
+/// A layer imports only those before it. The modules that are not listed come before them all.
+#[test]
+fn the_engine_keeps_the_order_of_its_layers() -> Result<()> {
+    const LAYERS: [&str; 12] = [
+        "state",
+        "describe",
+        "hold",
+        "plan",
+        "apply",
+        "render",
+        "partner",
+        "engine",
+        "intake",
+        "preview",
+        "old_journals",
+        "checkpoint",
+    ];
+    let layer = |module: &str| {
+        let top = module.split("::").next();
+        LAYERS.iter().position(|layer| Some(*layer) == top)
+    };
+
+    let imports = modules()?["alert-router/engine"].imports();
+    let upward = imports
+        .iter()
+        .filter(|(from, to)| !from.is_empty() && layer(from) < layer(to));
+    let upward = Vec::from_iter(upward.map(|(from, to)| format!("{from} imports {to}")));
+    assert_eq!(upward, [""; 0]);
     Ok(())
 }
 
@@ -149,7 +210,7 @@ fn nothing_leads_to_an_address_that_is_not_ours() -> Result<()> {
         files
             .map(|file| file.display().to_string())
             .collect::<Vec<_>>(),
-        ["alert-router/engine/src/render/links.rs"]
+        ["alert-router/engine/src/runbook.rs"]
     );
     Ok(())
 }

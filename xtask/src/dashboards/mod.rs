@@ -39,9 +39,9 @@ pub fn generate(root: &Path) -> Result<Generated> {
     let common = common.with(verdicts.terms()?);
     let problems = problems(&root.join("rules"))?;
     let render = |name: &Path| -> Result<_> {
-        let dashboard =
+        let mut dashboard =
             source::Dashboard::parse(&tree::read(&sources.join(name))?)?.with_problems(&problems);
-        let dashboard = dashboard.with_verdicts(&verdicts)?;
+        verdicts.fill_in(&mut dashboard)?;
         Ok((
             folder.join(format!("{}.json", dashboard.uid)),
             file::text(&grafana::render(&dashboard, &common)?),

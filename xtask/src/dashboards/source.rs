@@ -8,8 +8,6 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result};
 use serde::Deserialize;
 
-use super::verdicts::Verdicts;
-
 /// Columns of a page.
 pub(super) const PAGE: u8 = 24;
 
@@ -247,23 +245,6 @@ impl Dashboard {
                 .collect();
         }
         self
-    }
-
-    /// Fills in the words of each query with [`Ask::verdict`].
-    pub(super) fn with_verdicts(mut self, verdicts: &Verdicts) -> Result<Self> {
-        for panel in self.rows.iter_mut().flat_map(|row| &mut row.panels) {
-            for ask in &mut panel.ask {
-                let Some(kind) = &ask.verdict else {
-                    continue;
-                };
-                let words = match panel.columns.first_mut() {
-                    Some(column) => &mut column.words,
-                    None => &mut ask.words,
-                };
-                *words = verdicts.words(kind)?;
-            }
-        }
-        Ok(self)
     }
 }
 

@@ -13,6 +13,7 @@ use serde_json::json;
 
 use super::colours::NO_DATA;
 use super::promql::operand;
+use super::source::Dashboard;
 use super::terms::Common;
 
 /// The values of the term `alarms`, and what they say about a thing without a fault of its own.
@@ -93,6 +94,23 @@ struct Meaning<'a> {
 }
 
 impl Verdicts {
+    /// Fills in the words of each query with a verdict.
+    pub(super) fn fill_in(&self, dashboard: &mut Dashboard) -> Result<()> {
+        for panel in dashboard.rows.iter_mut().flat_map(|row| &mut row.panels) {
+            for ask in &mut panel.ask {
+                let Some(kind) = &ask.verdict else {
+                    continue;
+                };
+                let words = match panel.columns.first_mut() {
+                    Some(column) => &mut column.words,
+                    None => &mut ask.words,
+                };
+                *words = self.words(kind)?;
+            }
+        }
+        Ok(())
+    }
+
     pub(super) fn parse(text: &str) -> Result<Self> {
         yaml_serde::from_str(text).context("read dashboards/source/verdicts.yml")
     }

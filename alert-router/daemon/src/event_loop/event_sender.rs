@@ -7,7 +7,7 @@ use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{DeliveryId, Limits, WEBHOOK_BYTES, parse};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
 
-use crate::journal::{Entry, rows};
+use crate::journal::{Entry, entry};
 
 /// The event of a body: a webhook, or bytes that cannot be parsed.
 pub(crate) fn event_of(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
@@ -74,7 +74,7 @@ impl Queued {
             source, delivery, ..
         } = &self.event
         {
-            self.event = event_of(source, delivery, &body, &rows::limits_of_accepted());
+            self.event = event_of(source, delivery, &body, &entry::limits_of_accepted());
             self.raw = Some(body.into());
         }
     }

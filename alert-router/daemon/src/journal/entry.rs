@@ -4,7 +4,7 @@ use std::io::{self, BufWriter, Write};
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
-use gjallarhorn_engine::{CHECKPOINT_VERSION, EpisodeNews};
+use gjallarhorn_engine::{CHECKPOINT_VERSION, EpisodeNews, Limits};
 use rusqlite::{Connection, ToSql, Transaction, params};
 
 use super::episode;
@@ -12,6 +12,15 @@ use super::error::JournalError;
 
 /// Bytes of one part of a checkpoint.
 const PART: usize = 256 << 10;
+
+/// The size of a webhook was checked when it was accepted, against a limit that may be above the
+/// default.
+pub(crate) fn limits_of_accepted() -> Limits {
+    Limits {
+        bytes: usize::MAX,
+        ..Limits::default()
+    }
+}
 /// Each target has one attempt out at a time, so the one that ended is among the newest; an index
 /// for it would be written twice for each message.
 const END_ATTEMPT: &str =

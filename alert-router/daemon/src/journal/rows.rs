@@ -7,12 +7,14 @@
 use bytes::Bytes;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, AttemptId, Decision, DeliveryId, Engine, Kind, Limits, Notification, Outcome, Status,
-    Timestamp, parse,
+    Alert, AttemptId, Decision, DeliveryId, Engine, Kind, Notification, Outcome, Status, Timestamp,
+    parse,
 };
 
 use crate::journal::Entry;
-use crate::journal::entry::{AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow};
+use crate::journal::entry::{
+    AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow, limits_of_accepted,
+};
 use crate::journal::load::{StoredEvent, unpacked};
 use crate::names::PREVIEW;
 
@@ -143,7 +145,7 @@ fn event_row(seq: u64, at: Timestamp, event: &Event) -> Option<Entry> {
         Event::Unreadable {
             source, delivery, ..
         } => Some(inbox(seq, at_ms, source, delivery, false)),
-        Event::Configured { targets, .. } => {
+        Event::Configured { targets, .. } | Event::Reloaded { targets, .. } => {
             let is_only_shown = targets.iter().all(|target| target.0 == PREVIEW);
             Some(Entry::Decision(DecisionRow {
                 seq,
@@ -210,15 +212,6 @@ fn decision_row(seq: u64, n: u32, at: Timestamp, decision: &Decision) -> Decisio
             .map(|target| target.0.clone())
             .unwrap_or_default(),
         reason: decision.reason.clone(),
-    }
-}
-
-/// The size of a webhook was checked when it was accepted, against a limit that may be above the
-/// default.
-pub(crate) fn limits_of_accepted() -> Limits {
-    Limits {
-        bytes: usize::MAX,
-        ..Limits::default()
     }
 }
 
@@ -380,7 +373,7 @@ mod tests {
     #[test]
     fn a_webhook_comes_back_from_its_bytes() {
         let raw = Bytes::from_static(br#"{"version":"4","groupKey":"k","alerts":[]}"#);
-        let webhook = Box::new(parse(&raw, &Limits::default()).expect("parses"));
+        let webhook = Box::new(parse(&raw, &limits_of_accepted()).expect("parses"));
         let event = Event::Received {
             source: "am".into(),
             delivery: DeliveryId("d".into()),

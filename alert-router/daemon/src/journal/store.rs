@@ -16,7 +16,7 @@ use super::FILE;
 use super::entry::{Entry, sign};
 use super::episode;
 use super::error::JournalError;
-use crate::old_journals;
+use crate::old_journals::episodes;
 
 /// How long SQLite waits for a reader (`explain`) that holds a lock.
 const BUSY: Duration = Duration::from_secs(2);
@@ -297,7 +297,7 @@ pub(crate) fn add_missing_episodes(connection: &mut Connection) -> rusqlite::Res
         transaction.execute_batch(FEWER_PAGES_AS_VIEWS)?;
     }
     transaction.execute_batch(&episode::TABLES.replace("CREATE TABLE", "CREATE TEMP TABLE"))?;
-    old_journals::episodes::fill(&transaction)?;
+    episodes::fill(&transaction)?;
     transaction.commit()
 }
 
@@ -336,7 +336,7 @@ fn migrate(connection: &mut Connection) -> Result<(), JournalError> {
         transaction.execute_batch(sql)?;
 
         if *sql == episode::TABLES
-            && let Err(failure) = old_journals::episodes::fill(&transaction)
+            && let Err(failure) = episodes::fill(&transaction)
         {
             // Damage in the ledger must not cost the alerts that wait.
             let is_damage = |code| code == ErrorCode::DatabaseCorrupt;

@@ -12,8 +12,8 @@ use gjallarhorn_engine::{
 };
 use rusqlite::{Connection, OptionalExtension as _};
 
+use crate::journal::entry::limits_of_accepted;
 use crate::journal::episode::{self, Episode};
-use crate::journal::rows::limits_of_accepted;
 use crate::names::{PREVIEW, is_host, short};
 
 /// The decisions that change an episode. Within an event they were not written in the order in

@@ -10,11 +10,12 @@ use anyhow::{Context, Result, anyhow, bail};
 use gjallarhorn_service::bounded;
 use gjallarhorn_service::whole_file::{self, Access, Draft};
 
-use super::own;
 use super::source::{RuleFile, file_name};
 
 /// The folder of the rule files. Everybody may read it, and Prometheus loads `*.yaml` from it.
 pub(crate) const FOLDER: &str = "/var/lib/gjallarhorn-rules";
+/// How the names of the copies of a person's own rules begin.
+pub(crate) const OWN_PREFIX: &str = "own-";
 /// An empty file that says that the rule files beside it are not a person's own.
 pub(super) const MARK: &str = ".gjallarhorn-alerts";
 /// How a file begins that was made for this installation.
@@ -25,7 +26,7 @@ const MAX_BYTES: usize = 16 << 20;
 /// The files of a folder that were written on request, also by a release with other names for them.
 pub(super) fn written(folder: &Path) -> Vec<RuleFile> {
     let is_added = |name: &String| {
-        let mut starts = [own::PREFIX, "house-", "optional-"].into_iter();
+        let mut starts = [OWN_PREFIX, "house-", "optional-"].into_iter();
         starts.any(|start| name.starts_with(start))
             && Path::new(name).extension().is_some_and(|end| end == "yaml")
     };

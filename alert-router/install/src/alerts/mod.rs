@@ -27,7 +27,7 @@ mod value;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use folder::{FOLDER, differences};
+pub(crate) use folder::{FOLDER, OWN_PREFIX, differences};
 pub(crate) use prometheus::are_applied;
 pub use schema::schema;
 pub(crate) use source::{RuleFile, beside};

@@ -9,12 +9,10 @@ use gjallarhorn_service::bounded;
 use gjallarhorn_setup::yaml;
 use yaml_serde::Value;
 
-use super::folder::{self, HEADER, MARK};
+use super::folder::{self, HEADER, MARK, OWN_PREFIX};
 use super::remark::{Remark, Verdict};
 use super::source::{RuleFile, beside};
 
-/// How the names of the copies begin.
-pub(crate) const PREFIX: &str = "own-";
 const MAX_BYTES: usize = 1 << 20;
 
 /// What Prometheus should load of them.
@@ -52,7 +50,9 @@ impl Own {
             Err(error) => {
                 own.refuse(&own.folder.clone(), &error.into());
                 let last = folder::written(copies).into_iter();
-                own.files = last.filter(|file| file.name.starts_with(PREFIX)).collect();
+                own.files = last
+                    .filter(|file| file.name.starts_with(OWN_PREFIX))
+                    .collect();
                 return own;
             }
         };
@@ -87,7 +87,7 @@ fn name_of_copy(original: &str) -> Option<String> {
         "yml" => ".yaml",
         _ => return None,
     };
-    Some(format!("{PREFIX}{original}{ending}"))
+    Some(format!("{OWN_PREFIX}{original}{ending}"))
 }
 
 /// The text of the copy; `None` if the file has no rule.

@@ -14,9 +14,8 @@ use gjallarhorn_rules::custom::{SETTING, recorded_settings};
 use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_rules::settings::names_host;
 
-use super::folder::{FOLDER, MARK};
+use super::folder::{FOLDER, MARK, OWN_PREFIX};
 use super::names::{listed, shown, suggestion};
-use super::own;
 use super::source::RuleFile;
 
 /// The Prometheus at this URL, with the password that the configuration has for it.
@@ -128,7 +127,7 @@ impl Loaded {
             .filter(|path| path.parent() == folder)
             .filter_map(|path| path.file_name()?.to_str());
         let wanted = files.iter().map(|file| file.name.as_str());
-        let is_own = |name: &&str| name.starts_with(own::PREFIX);
+        let is_own = |name: &&str| name.starts_with(OWN_PREFIX);
         BTreeSet::from_iter(loaded.filter(is_own)) == BTreeSet::from_iter(wanted.filter(is_own))
     }
 
@@ -137,7 +136,7 @@ impl Loaded {
         let mut wanted = BTreeMap::new();
         for file in files
             .iter()
-            .filter(|file| !file.name.starts_with(own::PREFIX))
+            .filter(|file| !file.name.starts_with(OWN_PREFIX))
         {
             wanted.extend(recorded_settings(&file.text)?);
         }

@@ -9,9 +9,9 @@ use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_rules::settings::{Case, Scope, Setting, Settings, names_host};
 
-use super::folder::{FOLDER, MARK, differences};
+use super::folder::{FOLDER, MARK, OWN_PREFIX, differences};
 use super::list::applies_to;
-use super::own::{self, Own};
+use super::own::Own;
 use super::prometheus::{Difference, Known, Loaded, Named, api_at};
 use super::remark::{Remark, Verdict};
 use super::source::Source;
@@ -52,8 +52,7 @@ fn of_own(own: &Own, loaded: Option<&Loaded>) -> Vec<Remark> {
     let named = named.filter(|folder| folder.join(MARK).exists());
     let (copies, folder) = (named.unwrap_or(Path::new(FOLDER)), own.folder.display());
     let (changed, unwanted) = differences(copies, &own.files);
-    let is_copied =
-        changed.is_empty() && !unwanted.iter().any(|name| name.starts_with(own::PREFIX));
+    let is_copied = changed.is_empty() && !unwanted.iter().any(|name| name.starts_with(OWN_PREFIX));
     let is_loaded = loaded.map(|loaded| loaded.has_own(&own.files));
 
     let verdict = if (copies.exists() && !is_copied) || is_loaded == Some(false) {
@@ -123,7 +122,7 @@ async fn on_disk(source: &Source, why: &str) -> Result<Vec<Remark>> {
     let (folder, has_settings) = (Path::new(FOLDER), source.settings != Settings::default());
     let is_outdated = |files| {
         let (changed, unwanted) = differences(folder, files);
-        !changed.is_empty() || unwanted.iter().any(|name| !name.starts_with(own::PREFIX))
+        !changed.is_empty() || unwanted.iter().any(|name| !name.starts_with(OWN_PREFIX))
     };
     let verdict = if folder.exists() && is_outdated(&source.rule_files()?) {
         Some(Verdict::NotInForce.because(format!(

@@ -15,7 +15,10 @@ use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
 use super::problems::{ALERT_PATH, page_path};
-use crate::mute::{maintenance, unsilence};
+use crate::mute::maintenance;
+
+/// The page that ends a silence. The id of the silence follows it.
+pub(crate) const UNSILENCE_PATH: &str = "/unsilence";
 
 /// How long a page waits for Alertmanager.
 const DEADLINE: Duration = Duration::from_secs(2);
@@ -253,7 +256,7 @@ fn of_silence(
 
     let undo = if silence.is_own {
         Undo {
-            path: Some(format!("{}/{}", unsilence::PATH, silence.id)),
+            path: Some(format!("{UNSILENCE_PATH}/{}", silence.id)),
             how: ON_PAGE.to_owned(),
         }
     } else {

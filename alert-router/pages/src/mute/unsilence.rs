@@ -11,13 +11,10 @@ use gjallarhorn_engine::event::Event;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::silences::in_time;
-use crate::facts::muted::{Mutes, groups_by_alert};
+use crate::facts::muted::{Mutes, UNSILENCE_PATH, groups_by_alert};
 use crate::frame::is_from_wall;
 use crate::frame::notice::Notice;
 use crate::{Controls, answer_with_form};
-
-/// The id of the silence follows it.
-pub(crate) const PATH: &str = "/unsilence";
 
 /// What the page needs.
 #[derive(Debug)]
@@ -34,8 +31,11 @@ impl Unsilence {
         let shown = Arc::new(self);
         let posted = shown.clone();
         [
-            Route::get(PATH, move |request| shown.clone().show(request.head)).and_below(),
-            Route::post(PATH, move |request| posted.clone().press(request)).and_below(),
+            Route::get(UNSILENCE_PATH, move |request| {
+                shown.clone().show(request.head)
+            })
+            .and_below(),
+            Route::post(UNSILENCE_PATH, move |request| posted.clone().press(request)).and_below(),
         ]
     }
 
@@ -56,7 +56,7 @@ impl Unsilence {
                     ticket: Some(self.controls.access.form_ticket()),
                     ..Notice::new("End this silence?", &entry.line)
                 };
-                answer_with_form(200, "Silence", PATH, None, &notice.to_string())
+                answer_with_form(200, "Silence", UNSILENCE_PATH, None, &notice.to_string())
             }
             (None, Some(problem)) => refusal(502, problem),
             (None, None) => refusal(404, "This silence has ended"),
@@ -68,7 +68,7 @@ impl Unsilence {
             return refusal(403, "This page is not valid any more");
         }
         let head = &request.head;
-        let id = head.path().strip_prefix(PATH).unwrap_or_default();
+        let id = head.path().strip_prefix(UNSILENCE_PATH).unwrap_or_default();
 
         match self.end(id.trim_start_matches('/')).await {
             Ok(()) => redirect(if is_from_wall(head) { "/wall" } else { "/" }),
@@ -122,5 +122,5 @@ fn refusal(status: u16, heading: &str) -> Answer {
         link: Some(("/", "Status")),
         ..Notice::new(heading, "")
     };
-    answer_with_form(status, "Silence", PATH, None, &notice.to_string())
+    answer_with_form(status, "Silence", UNSILENCE_PATH, None, &notice.to_string())
 }

@@ -53,7 +53,7 @@ pub(super) async fn house(status: &Status) -> House {
     let now = status.controls.shared.clock.now();
     let since_ms = now.0 - WEEK_MS;
     let (judged, added_or_removed, episodes) = tokio::join!(
-        verdicts::house(prometheus),
+        verdicts::house::house(prometheus),
         status.things.of_week(prometheus),
         status
             .ledger
@@ -100,7 +100,7 @@ fn change(episode: Episode, now: Timestamp) -> Change {
     }
 }
 
-fn subject(subject: verdicts::Subject) -> Subject {
+fn subject(subject: verdicts::house::Subject) -> Subject {
     Subject {
         kind: match subject.kind {
             verdicts::Kind::Pool => Kind::Pool,
@@ -128,7 +128,7 @@ fn subject(subject: verdicts::Subject) -> Subject {
     }
 }
 
-fn uncopied(data: verdicts::Uncopied) -> Uncopied {
+fn uncopied(data: verdicts::house::Uncopied) -> Uncopied {
     Uncopied {
         name: data.name,
         host: data.host,

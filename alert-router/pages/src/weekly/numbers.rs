@@ -10,7 +10,8 @@ use gjallarhorn_engine::Labels;
 
 use crate::facts::changes::{self, Change};
 use crate::facts::read_back::Share;
-use crate::verdicts::{self, House, Subject, Verdict};
+use crate::verdicts::house::{House, Subject};
+use crate::verdicts::{self, Verdict};
 use crate::wall::figures::{Figure, Figures};
 use crate::wall::prometheus::Prometheus;
 use crate::wall::tiles::{Kind, State, Tile};

@@ -1,9 +1,9 @@
 //! Pure: the backups that the commands of a job make, followed through pipes to their files.
 
-use super::cron_line::is_place;
 use super::parse::data::{self, Destination};
 use super::parse::shell::Output;
 use super::parse::wrapper::{has, name};
+use super::place::is_place;
 use crate::dumps::parse::file_name::is_no_backup;
 use crate::dumps::parse::name_pattern::WILDCARDS;
 

@@ -8,7 +8,7 @@ use super::guard::Guard;
 use super::parse::backup_program::{is_known, is_launcher, name};
 use super::parse::shell;
 use super::parse::wrapper::has;
-use super::script::UNREADABLE;
+use super::place::is_place;
 
 /// Words of commands that are no secret.
 const PLAIN: &str = "| || && ; . [ ] backup bzip2 cd cf compose copy create czf cjf cJf cvf cvzf czvf dbctl exec gzip pigz run save \
@@ -143,25 +143,4 @@ fn is_harmless(word: &str, before: &str) -> bool {
             is_named || has(PLAIN, word) || is_place(word) || word.starts_with(r"+\%")
         }
     }
-}
-
-/// Whether a word is a path, a dataset, or an address without a password.
-pub(super) fn is_place(word: &str) -> bool {
-    let is_plain = word
-        .chars()
-        .all(|letter| letter.is_alphanumeric() || "/._-~*$({}):@".contains(letter));
-    let backend = UNREADABLE
-        .iter()
-        .find_map(|backend| word.strip_prefix(backend));
-    let has_password = backend
-        .unwrap_or(word)
-        .rsplit_once('@')
-        .is_some_and(|(user, _)| user.contains(':'));
-    let is_path = word.starts_with('/') || word.starts_with("~/") || word.starts_with("./");
-    // Random keys have capital letters.
-    let is_relative = word.contains('/') && !word.contains(char::is_uppercase);
-    is_plain
-        && !has_password
-        && !word.contains("://")
-        && (is_path || is_relative || backend.is_some())
 }

@@ -36,6 +36,7 @@ mod folders;
 mod guard;
 mod jobs;
 pub(crate) mod parse;
+mod place;
 mod proposal;
 mod proposals;
 mod script;

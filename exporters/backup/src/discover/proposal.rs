@@ -45,3 +45,19 @@ pub(super) fn scalar(text: &str) -> String {
         _ => serde_json::Value::from(text).to_string(),
     }
 }
+
+/// The settings of a target for these times.
+pub(super) fn schedule_lines(times: &Times) -> Vec<String> {
+    match times {
+        Times::Cron(expression, zone) => {
+            let mut lines = vec![format!("cron: {}", scalar(expression))];
+            lines.extend(
+                zone.iter()
+                    .map(|zone| format!("timezone: {}", scalar(zone))),
+            );
+            lines
+        }
+        Times::Every(every) => vec![format!("every: {every}")],
+        Times::Unknown => vec!["every: 24h  # a guess: how often is it made?".to_owned()],
+    }
+}

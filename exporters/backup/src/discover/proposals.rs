@@ -6,8 +6,7 @@ use gjallarhorn_service::config::parse;
 
 use super::copies::Copy;
 use super::jobs::{Job, Times};
-use super::proposal::{Proposal, clean, scalar};
-use super::section::schedule_lines;
+use super::proposal::{Proposal, clean, scalar, schedule_lines};
 use super::{Findings, covers};
 use crate::config::Target;
 

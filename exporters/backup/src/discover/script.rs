@@ -8,12 +8,12 @@ use gjallarhorn_service::{Failure, FailureKind, bounded};
 
 use super::copies::{self, Copy};
 use super::covers::{self, Original};
-use super::cron_line::is_place;
 use super::guard::{self, Guard};
 use super::parse::backup_program::{self, Repository, option};
 use super::parse::data::{self, Destination};
 use super::parse::shell::{self, Output, Variables};
 use super::parse::wrapper::{Command, wrapped};
+use super::place::{UNREADABLE, is_place};
 use crate::stores::Address;
 
 /// Larger files are programs.
@@ -29,8 +29,6 @@ const PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 const OF_SYSTEM: [&str; 5] = ["/bin/", "/lib/", "/sbin/", "/snap/", "/usr/"];
 /// borgmatic pings by itself if this file says so.
 const BORGMATIC: &str = "/etc/borgmatic/config.yaml";
-/// The backends of restic that the exporter cannot read.
-pub(super) const UNREADABLE: [&str; 6] = ["azure:", "b2:", "gs:", "rclone:", "sftp:", "swift:"];
 
 /// What a job does for backups.
 #[derive(Default)]

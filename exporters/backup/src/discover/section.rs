@@ -5,8 +5,7 @@ use std::fmt::Write as _;
 
 use gjallarhorn_service::config::{ConfigError, parse};
 
-use super::jobs::Times;
-use super::proposal::{Proposal, clean, scalar};
+use super::proposal::{Proposal, clean, scalar, schedule_lines};
 use super::watched::{self, Unreported};
 use super::{Findings, proposals};
 use crate::config::{Config, Target};
@@ -189,22 +188,6 @@ fn comment(text: &str, indent: &str, out: &mut String) {
         .map_or(("", text), |text| ("\n", text));
     let is_break = |letter: char| letter.is_control() || ['\u{2028}', '\u{2029}'].contains(&letter);
     let _ = writeln!(out, "{before}{indent}# {}", text.replace(is_break, "?"));
-}
-
-/// The settings of a target for these times.
-pub(super) fn schedule_lines(times: &Times) -> Vec<String> {
-    match times {
-        Times::Cron(expression, zone) => {
-            let mut lines = vec![format!("cron: {}", scalar(expression))];
-            lines.extend(
-                zone.iter()
-                    .map(|zone| format!("timezone: {}", scalar(zone))),
-            );
-            lines
-        }
-        Times::Every(every) => vec![format!("every: {every}")],
-        Times::Unknown => vec!["every: 24h  # a guess: how often is it made?".to_owned()],
-    }
 }
 
 impl Proposal {

@@ -30,8 +30,8 @@ mod writing;
 
 pub(crate) use checked::Check;
 pub(crate) use series::ONE_RUN;
+pub(crate) use series::QUIET;
 use series::{Memory, Regular};
-pub(crate) use writing::QUIET;
 use writing::Writing;
 
 /// So many names are shown in a note.

@@ -7,10 +7,11 @@ use serde::{Deserialize, Serialize};
 
 use super::Dump;
 use super::parse::file_name::is_incremental;
-use super::writing::QUIET;
 
 pub(super) const HOUR: i64 = 3600;
 pub(super) const DAY: i64 = 24 * HOUR;
+/// What was not written to for so long is complete (seconds).
+pub(crate) const QUIET: i64 = 600;
 /// Files of a series that are further apart were not written in one run.
 pub(crate) const ONE_RUN: i64 = 6 * HOUR;
 /// A folder with more series is a copy of somebody's files.

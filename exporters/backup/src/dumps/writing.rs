@@ -6,10 +6,9 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use super::series::QUIET;
 use super::{Check, Dump};
 
-/// What was not written to for so long is complete (seconds).
-pub(crate) const QUIET: i64 = 600;
 /// The same for a file that has not been seen to grow.
 const BRIEFLY: i64 = 60;
 

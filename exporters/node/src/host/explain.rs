@@ -8,13 +8,16 @@ use gjallarhorn_service::text::{ago, bytes};
 use gjallarhorn_service::{FailureKind, Timestamp};
 
 use super::disks::Disk;
-use super::exporter::{CLOCK, UNITS};
 use super::filesystems::{Filesystem, Filesystems, Found, Part};
 use super::kernel::Kernel;
 use super::memory_errors::MemoryErrors;
 use super::network::Card;
 use super::temperature::Chip;
 use super::units::Unit;
+
+/// The sources that a host may lack.
+pub(super) const CLOCK: &str = "clock";
+pub(super) const UNITS: &str = "units";
 
 /// The last reading of each source that succeeded.
 #[derive(Default)]

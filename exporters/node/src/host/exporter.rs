@@ -17,7 +17,7 @@ use serde::Deserialize;
 
 use super::clock;
 use super::disks;
-use super::explain::{self, Readings};
+use super::explain::{self, CLOCK, Readings, UNITS};
 use super::families::TABLE;
 use super::filesystems::{self, Part};
 use super::kernel;
@@ -31,8 +31,6 @@ const NETWORK: &str = "network";
 const DISK_IO: &str = "disk_io";
 const TEMPERATURE: &str = "temperature";
 const MEMORY_ERRORS: &str = "memory_errors";
-pub(super) const CLOCK: &str = "clock";
-pub(super) const UNITS: &str = "units";
 const INTERVAL: Duration = Duration::from_secs(30);
 const UNITS_INTERVAL: Duration = Duration::from_secs(60);
 

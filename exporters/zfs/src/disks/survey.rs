@@ -8,7 +8,7 @@ use gjallarhorn_zfs::parse::repair::Step;
 
 use super::Disk;
 use crate::history::{Damage, History, Side};
-use crate::observe::spare_state;
+use crate::spares::spare_state;
 
 /// Where the disk of a device is.
 #[derive(Clone, Debug, PartialEq, Eq)]

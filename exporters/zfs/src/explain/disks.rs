@@ -13,8 +13,8 @@ use crate::families::Next;
 use crate::identity::printed;
 use crate::io::does_io;
 use crate::numbers::float;
-use crate::observe::spare_state;
 use crate::role::Report;
+use crate::spares::spare_state;
 
 const HEADINGS: [&str; 8] = [
     "STATE", "BAY", "SERIAL", "ERRORS", "TEMP", "READ", "WRITE", "VDEV",

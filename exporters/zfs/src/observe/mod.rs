@@ -12,7 +12,7 @@ use std::time::Duration;
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 use gjallarhorn_zfs::parse::conditions::Conditions;
 use gjallarhorn_zfs::parse::layout::VdevStats;
-use gjallarhorn_zfs::parse::model::{Aux, Condition, Pool, SpareState, Vdev, VdevState};
+use gjallarhorn_zfs::parse::model::{Condition, Pool, SpareState, Vdev, VdevState};
 use gjallarhorn_zfs::parse::redundancy;
 use gjallarhorn_zfs::source::machine::PoolFiles;
 
@@ -21,6 +21,7 @@ use crate::families as f;
 use crate::history::{History, PoolHistory};
 use crate::io::{self, slowdown::Slowdown};
 use crate::numbers::{float, part};
+use crate::spares::spare_state;
 
 /// The largest number of series of one pool. Further ones are counted in
 /// `gjallarhorn_series_dropped`.
@@ -217,17 +218,6 @@ fn spares(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
             .count();
         out.push(&f::POOL_SPARES, [name, state.word()], count);
     }
-}
-
-/// The state that `zpool status` shows. A spare in use cannot be opened a second time; its reason
-/// says that it is in use.
-pub(crate) fn spare_state(spare: &Vdev) -> Option<SpareState> {
-    Some(match (spare.state()?, spare.aux()) {
-        (_, Some(Aux::Spared)) => SpareState::InUse,
-        (VdevState::Online | VdevState::Degraded, _) => SpareState::Available,
-        (VdevState::Faulted, _) => SpareState::Faulted,
-        _ => SpareState::Unavailable,
-    })
 }
 
 /// The short name of a device; without a path, the last part of its name in the pool. The guid if

@@ -14,7 +14,7 @@ use gjallarhorn_setup::{disk, show};
 use super::grafana::DASHBOARDS;
 use super::reload::Services;
 use super::{File, Kind, QUESTION, Reader, Record, record_file, retention, test_alert};
-use crate::alerts::{FOLDER, own};
+use crate::alerts::{FOLDER, OWN_PREFIX};
 use crate::flags::SetupOptions;
 
 pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> Result<()> {
@@ -33,7 +33,7 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
     let rules = [
         "house-",
         "optional-",
-        own::PREFIX,
+        OWN_PREFIX,
         "host-health.yaml",
         ".gjallarhorn-alerts",
     ];

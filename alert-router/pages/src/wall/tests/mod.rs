@@ -509,7 +509,7 @@ async fn the_queries_go_together_and_their_answer_is_shared_and_unknown_after_a_
     tokio::time::pause();
     tokio::time::advance(Duration::from_secs(35)).await;
     tokio::time::resume();
-    let later = crate::verdicts::house(Some(&prometheus)).await;
+    let later = crate::verdicts::house::house(Some(&prometheus)).await;
     let problem = "Prometheus cannot be reached (status 503).";
     assert_eq!(later.problem.as_deref(), Some(problem));
     let verdicts = Vec::from_iter(later.subjects.iter().map(|one| (one.verdict, one.used)));

@@ -9,7 +9,8 @@ use super::{
     with_figures,
 };
 use crate::verdicts::Verdict::{Critical, Healthy, Unknown, Warning};
-use crate::verdicts::{House, Kind, Verdict};
+use crate::verdicts::house::House;
+use crate::verdicts::{Kind, Verdict};
 
 fn assert_tile(page: &str, name: &str, state: &str, words: &str) {
     let tile = tile_in(page, name);

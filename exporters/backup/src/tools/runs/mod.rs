@@ -20,6 +20,7 @@ use crate::model::read_back::Wanted;
 use crate::model::{Backup, Item, Outcome, Reading};
 
 pub(crate) mod history;
+pub(crate) mod last_lines;
 pub(crate) mod output;
 pub(crate) mod parse;
 pub(crate) mod pings;
