@@ -23,6 +23,17 @@ pub struct Results {
     /// In the order in which the polls were declared. The samples of a family are shown in this
     /// order.
     sources: Arc<Mutex<Vec<Source>>>,
+    /// Locked before the table of the health.
+    rows: Arc<Mutex<Rows>>,
+}
+
+/// The rows of the health that a role reports to.
+#[derive(Debug, Default)]
+struct Rows {
+    /// By source and item.
+    own: BTreeSet<(&'static str, String)>,
+    /// The role no longer runs. A round that was still running must not add a row.
+    is_stopped: bool,
 }
 
 #[derive(Debug)]
@@ -49,6 +60,7 @@ impl Results {
             role,
             health: health.clone(),
             sources: Arc::default(),
+            rows: Arc::default(),
         }
     }
 
@@ -81,7 +93,7 @@ impl Results {
     /// Removes an item that no longer exists: its samples and its health.
     pub fn withdraw(&self, source: &'static str, item: &str) {
         self.clear(source, item);
-        self.health.retire(self.role, source, item);
+        self.retire(source, item);
     }
 
     /// Removes every item of a source that is not in `present`.
@@ -90,7 +102,7 @@ impl Results {
         self.with(source, |source| {
             source.items.retain(|item, _| is_present(item))
         });
-        self.health.retain(self.role, source, is_present);
+        self.retain_rows(|other, item| other != source || is_present(item));
     }
 
     /// Whether a value that was read from a source at `taken` is still young enough at `now` to be
@@ -158,7 +170,7 @@ impl Results {
         for (part, failure) in parts {
             match failure {
                 Some(failure) if some => self.report(source, part, began, Some(failure)),
-                _ => self.health.retire(self.role, source, part),
+                _ => self.retire(source, part),
             }
         }
         parts
@@ -261,7 +273,44 @@ impl Results {
     /// The health of an item, to report to.
     pub(crate) fn row(&self, source: &'static str, item: &str) -> SourceHandle {
         let interval = self.with(source, |source| source.interval).flatten();
+        let mut rows = lock(&self.rows);
+        if rows.is_stopped {
+            return Health::new("").source(self.role, source, item, interval);
+        }
+        rows.own.insert((source, item.to_owned()));
         self.health.source(self.role, source, item, interval)
+    }
+
+    /// Called when the role is replaced or removed.
+    pub(crate) fn stop(&self) {
+        lock(&self.rows).is_stopped = true;
+    }
+
+    /// Removes the health that an earlier role of the same name has left, and this one does not
+    /// report to. A row that both report to keeps its counters.
+    pub(crate) fn remove_earlier_rows(&self) {
+        let declared = Vec::from_iter(lock(&self.sources).iter().map(|source| source.name));
+        let rows = lock(&self.rows);
+        self.health.retain(self.role, |source, item| {
+            rows.own.contains(&(source, item.to_owned()))
+        });
+        self.health.retain_layouts(self.role, &declared);
+    }
+
+    fn retire(&self, source: &'static str, item: &str) {
+        let mut rows = lock(&self.rows);
+        if !rows.is_stopped {
+            rows.own.remove(&(source, item.to_owned()));
+            self.health.retire(self.role, source, item);
+        }
+    }
+
+    fn retain_rows(&self, is_kept: impl Fn(&'static str, &str) -> bool) {
+        let mut rows = lock(&self.rows);
+        if !rows.is_stopped {
+            rows.own.retain(|(source, item)| is_kept(source, item));
+            self.health.retain(self.role, is_kept);
+        }
     }
 
     // The lock is held for a few map accesses, never across an await or a system call.

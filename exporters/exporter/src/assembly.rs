@@ -58,11 +58,7 @@ pub(crate) fn assemble_with(
     let health = Health::new(env!("CARGO_PKG_VERSION"));
     let mut roles = Vec::new();
     for candidate in selection::candidates(options, settings, paths, &seen) {
-        log_candidate(&candidate);
-        register(&candidate, &mut seen, &health);
-        if candidate.runs() {
-            roles.push((candidate.kind.build)(settings, paths, &health)?);
-        }
+        roles.extend(build(&candidate, settings, paths, &mut seen, &health)?);
     }
     Ok(Assembly {
         seen,
@@ -71,8 +67,27 @@ pub(crate) fn assemble_with(
     })
 }
 
+/// Creates a role if this machine needs it: at a start, at a reload, and when it is found later.
+///
+/// # Errors
+/// The role cannot be created.
+pub(crate) fn build(
+    candidate: &Candidate,
+    settings: &Settings,
+    paths: &Paths,
+    seen: &mut SeenRoles,
+    health: &Health,
+) -> Result<Option<Arc<dyn Role>>, Failure> {
+    log_candidate(candidate);
+    register(candidate, seen, health);
+    if !candidate.runs() {
+        return Ok(None);
+    }
+    (candidate.kind.build)(settings, paths, health).map(Some)
+}
+
 /// Stores that a role was seen on this machine, and reports whether it is expected and active.
-pub(crate) fn register(candidate: &Candidate, seen: &mut SeenRoles, health: &Health) {
+fn register(candidate: &Candidate, seen: &mut SeenRoles, health: &Health) {
     let (name, found) = (
         candidate.kind.name,
         candidate.found.is_ok() || candidate.is_over_limit(),
@@ -108,7 +123,7 @@ fn load_seen(folder: &Path) -> Result<SeenRoles, Failure> {
 }
 
 /// Logs what a role finds on this machine.
-pub(crate) fn log_candidate(candidate: &Candidate) {
+fn log_candidate(candidate: &Candidate) {
     let role = candidate.kind.name;
     match &candidate.found {
         Ok(found) => tracing::info!(role, found, "role found"),

@@ -45,6 +45,11 @@ impl Explanations {
         explainers.push(Explainer { role, thread: None });
     }
 
+    /// Removes a role that no longer runs.
+    pub(crate) fn remove(&self, name: &str) {
+        self.explainers().retain(|known| known.role.name() != name);
+    }
+
     /// The running roles.
     pub(crate) fn roles(&self) -> Vec<Arc<dyn Role>> {
         let explainers = self.explainers();

@@ -186,16 +186,25 @@ impl Health {
         });
     }
 
-    /// Removes the items of a source for which `is_present` returns false.
-    pub(crate) fn retain(
-        &self,
-        role: &'static str,
-        source: &'static str,
-        is_present: impl Fn(&str) -> bool,
-    ) {
+    /// Removes the rows of a role for whose source and item `is_kept` returns false.
+    pub(crate) fn retain(&self, role: &str, is_kept: impl Fn(&'static str, &str) -> bool) {
         self.lock()
             .sources
-            .retain(|key, _| key.role != role || key.source != source || is_present(&key.item));
+            .retain(|key, _| key.role != role || is_kept(key.source, &key.item));
+    }
+
+    /// Removes the counts of unknown layouts of a role, except for these sources.
+    pub(crate) fn retain_layouts(&self, role: &str, sources: &[&str]) {
+        self.lock()
+            .unknown_layouts
+            .retain(|(other, source), _| *other != role || sources.contains(source));
+    }
+
+    /// Removes all that a role has reported about its sources and its samples.
+    pub(crate) fn remove_role(&self, role: &'static str) {
+        self.retain(role, |_, _| false);
+        self.retain_layouts(role, &[]);
+        self.lock().roles.insert(role, RoleRow::default());
     }
 
     /// Sets how often a source and its items are read in the background.

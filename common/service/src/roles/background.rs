@@ -25,8 +25,6 @@ use crate::role::{Nudge, Poll};
 /// A running poll. When it is dropped, no further round begins. A thread that is stuck in the
 /// kernel ends when that call returns.
 pub(super) struct Background {
-    pub(super) source: &'static str,
-    pub(super) item: String,
     begun: Timestamp,
     deadline: Duration,
     settled: watch::Receiver<bool>,
@@ -43,6 +41,7 @@ impl Background {
     /// # Errors
     /// `refused`: the thread cannot be started.
     pub(super) fn on_thread(poll: Poll, results: &Results) -> Result<Background, Failure> {
+        let source = poll.source;
         let (started, rounds) = Background::new(poll, results);
         let (rounds, nudge) = (Arc::downgrade(&rounds), started.nudge.clone());
         let run = move || {
@@ -51,7 +50,7 @@ impl Background {
             }
         };
         thread::Builder::new()
-            .name(started.source.to_owned())
+            .name(source.to_owned())
             .spawn(run)
             .map_err(|error| {
                 Failure::new(FailureKind::Refused, "start", "the thread of a poll").because(error)
@@ -89,12 +88,7 @@ impl Background {
 
     fn new(poll: Poll, results: &Results) -> (Background, Arc<Mutex<Rounds>>) {
         let (settle, settled) = watch::channel(false);
-        let (source, item, deadline, nudge) = (
-            poll.source,
-            poll.item.clone(),
-            poll.deadline,
-            poll.nudge.clone(),
-        );
+        let (deadline, nudge) = (poll.deadline, poll.nudge.clone());
         let rounds = Arc::new(Mutex::new(Rounds {
             row: poll.row(results),
             poll,
@@ -104,8 +98,6 @@ impl Background {
         let (begun, kept) = (Timestamp::now(), Some(Arc::clone(&rounds)));
         (
             Background {
-                source,
-                item,
                 begun,
                 deadline,
                 settled,

@@ -1,6 +1,6 @@
 //! Runs the roles of a program: their polls, and the page `/metrics` with their samples.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -86,10 +86,24 @@ impl Roles {
         // Ending the old role may take a moment, so the lock is released first.
         drop(running);
         if let Some(old) = old {
-            old.withdraw_items_not_in(&new);
+            old.role.results().stop();
+            new.role.results().remove_earlier_rows();
         }
         self.workers.prune();
         Ok(())
+    }
+
+    /// Stops a role, and removes its health.
+    pub fn remove(&self, name: &'static str) {
+        let removed: Vec<_> = self
+            .running()
+            .extract_if(.., |one| one.role.name() == name)
+            .collect();
+        for old in removed {
+            old.role.results().stop();
+        }
+        self.health.remove_role(name);
+        self.workers.prune();
     }
 
     /// Makes the page `/metrics`, for [`crate::http::Site::metrics`].
@@ -206,19 +220,6 @@ impl Running {
             }
         }
         Ok(running)
-    }
-
-    /// Removes the health of the items that the role which replaces this one does not read.
-    fn withdraw_items_not_in(&self, new: &Running) {
-        let kept: BTreeSet<_> = new
-            .background
-            .iter()
-            .map(|poll| (poll.source, &poll.item))
-            .collect();
-        let items = self.background.iter().filter(|poll| !poll.item.is_empty());
-        for poll in items.filter(|poll| !kept.contains(&(poll.source, &poll.item))) {
-            self.role.results().withdraw(poll.source, &poll.item);
-        }
     }
 
     /// Begins the rounds for a scrape.

@@ -19,7 +19,6 @@ use crate::config_file::{ConfigFile, Content};
 use crate::explanations::Explanations;
 use crate::paths::Paths;
 use crate::refusal::Refusal;
-use crate::registry::ROLES;
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
 use crate::status::InForce;
@@ -111,8 +110,8 @@ impl RoleManager {
         }
     }
 
-    /// Reads the configuration file again, restarts the roles whose section has changed, and starts
-    /// roles that find something now. Returns one line about it.
+    /// Reads the configuration file again, restarts or stops the roles whose section has changed,
+    /// and starts roles that find something now. Returns one line about it.
     ///
     /// # Errors
     /// The file is refused, or a role cannot be created. Nothing changes then.
@@ -130,21 +129,37 @@ impl RoleManager {
     fn apply(&mut self) -> Result<String, Refusal> {
         let content = self.file.after(&self.content)?;
         let settings = &content.settings;
-        let changed = ROLES
-            .iter()
-            .filter(|kind| !(kind.same)(&self.content.settings, settings));
-        let affected = changed.filter(|kind| self.running.contains(&kind.name));
-        let built: Result<Vec<_>, Failure> = affected
-            .map(|kind| (kind.build)(settings, &self.paths, &self.health))
-            .collect();
-        let built = built?;
-        let mut restarted: Vec<&str> = built.iter().map(|role| role.name()).collect();
-        built.into_iter().try_for_each(|role| self.put(role))?;
-        if settings.allow_from != self.content.settings.allow_from {
-            restarted.push("the check of `allow-from`");
+
+        let mut built = Vec::new();
+        for candidate in selection::candidates(&self.options, settings, &self.paths, &self.seen) {
+            if !(candidate.kind.same)(&self.content.settings, settings) {
+                let role = assembly::build(
+                    &candidate,
+                    settings,
+                    &self.paths,
+                    &mut self.seen,
+                    &self.health,
+                )?;
+                built.push((candidate.kind.name, role));
+            }
         }
+
+        let mut changes = Changes::default();
+        for (name, role) in built {
+            match (role, self.running.contains(&name)) {
+                (Some(role), true) => changes.restarted.push(self.put(role)?),
+                (Some(role), false) => changes.started.push(self.put(role)?),
+                (None, true) => changes.stopped.push(self.remove(name)),
+                (None, false) => {}
+            }
+        }
+        if settings.allow_from != self.content.settings.allow_from {
+            changes.restarted.push("the check of `allow-from`");
+        }
+
         self.accept(content);
-        Ok(outcome(&restarted, &self.discover()))
+        changes.started.extend(self.discover());
+        Ok(changes.line())
     }
 
     /// Records that the roles run with this configuration.
@@ -183,10 +198,15 @@ impl RoleManager {
 
     /// Starts a role; false if that fails.
     fn start_candidate(&mut self, candidate: &Candidate) -> bool {
-        assembly::log_candidate(candidate);
-        assembly::register(candidate, &mut self.seen, &self.health);
-        let built = (candidate.kind.build)(&self.content.settings, &self.paths, &self.health);
-        let started = built.and_then(|role| self.put(role));
+        let settings = &self.content.settings;
+        let built = assembly::build(
+            candidate,
+            settings,
+            &self.paths,
+            &mut self.seen,
+            &self.health,
+        );
+        let started = built.and_then(|role| role.map(|role| self.put(role)).transpose());
         if let Err(failure) = &started {
             tracing::error!(
                 role = candidate.kind.name,
@@ -197,28 +217,51 @@ impl RoleManager {
         started.is_ok()
     }
 
-    fn put(&mut self, role: Arc<dyn Role>) -> Result<(), Failure> {
+    /// Starts a role in the place of one of the same name, and returns that name.
+    fn put(&mut self, role: Arc<dyn Role>) -> Result<&'static str, Failure> {
         let name = role.name();
         self.roles.put(Arc::clone(&role))?;
         self.explanations.put(role);
         if !self.running.contains(&name) {
             self.running.push(name);
         }
-        Ok(())
+        Ok(name)
+    }
+
+    /// Stops a role, and returns its name.
+    fn remove(&mut self, name: &'static str) -> &'static str {
+        self.roles.remove(name);
+        self.explanations.remove(name);
+        self.running.retain(|other| *other != name);
+        name
     }
 }
 
-/// One line about a reload.
-fn outcome(restarted: &[&str], started: &[&str]) -> String {
-    match (restarted, started) {
-        ([], []) => String::from("nothing has changed"),
-        (restarted, []) => format!("restarted: {}", restarted.join(", ")),
-        ([], started) => format!("started: {}", started.join(", ")),
-        (restarted, started) => format!(
-            "restarted: {}; started: {}",
-            restarted.join(", "),
-            started.join(", ")
-        ),
+/// What a reload has done.
+#[derive(Default)]
+struct Changes {
+    restarted: Vec<&'static str>,
+    started: Vec<&'static str>,
+    stopped: Vec<&'static str>,
+}
+
+impl Changes {
+    fn line(&self) -> String {
+        let mut parts = Vec::new();
+        for (verb, names) in [
+            ("restarted", &self.restarted),
+            ("started", &self.started),
+            ("stopped", &self.stopped),
+        ] {
+            if !names.is_empty() {
+                parts.push(format!("{verb}: {}", names.join(", ")));
+            }
+        }
+
+        if parts.is_empty() {
+            return String::from("nothing has changed");
+        }
+        parts.join("; ")
     }
 }
 

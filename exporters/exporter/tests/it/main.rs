@@ -18,6 +18,7 @@ mod program;
 mod quorum;
 mod record;
 mod recordings;
+mod reload_twins;
 mod run;
 mod running;
 mod service;

@@ -15,7 +15,7 @@ use crate::program::{Service, run};
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The root folder of a board with a model, a temperature and a firmware that answers `throttled`.
-fn board(throttled: &str) -> tempfile::TempDir {
+pub(crate) fn board(throttled: &str) -> tempfile::TempDir {
     let root = tempfile::tempdir().expect("a folder");
     let zone = "sys/class/thermal/thermal_zone0";
     for (path, content) in [
